@@ -22,7 +22,7 @@ class ClientDocumentationTest {
         shopSource.append(oneLine(Files.readString(file)));
       }
     }
-    assertThat(EXAMPLE.matcher(Files.readString(Path.of("src/docs/client.md"))).results())
+    assertThat(EXAMPLE.matcher(Files.readString(Path.of("src/docs/reuse/client.md"))).results())
         .hasSizeGreaterThan(4)
         .allSatisfy(example -> assertThat(shopSource).contains(oneLine(example.group(1))));
   }

@@ -12,12 +12,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The code that the page for users of the SDK shows is that of the applications of the tests. */
 class SdkDocumentationTest {
 
-  private static final Path PAGE = Path.of("src/docs/layers.md");
+  private static final Path PAGES = Path.of("src/docs/reuse");
   private static final Pattern SNIPPET =
       Pattern.compile("```(?:java|xml)\n(.*?)```", Pattern.DOTALL);
 
@@ -32,7 +32,7 @@ class SdkDocumentationTest {
             + text("src/test/resources/tickets")
             + text("src/test/resources/notes")
             + text("src/test/resources/stock");
-    List<String> snippets = snippets();
+    List<String> snippets = snippets("library.md");
     assertThat(snippets).hasSizeGreaterThan(5);
     assertThat(snippets)
         .filteredOn(snippet -> !snippet.startsWith(DEPENDENCY))
@@ -40,14 +40,14 @@ class SdkDocumentationTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"justonce-layers", "justonce-client"})
-  void theDependencyIsWhatTheBuildMakes(String artifact) throws IOException {
+  @CsvSource({"justonce-layers, library.md", "justonce-client, client.md"})
+  void theDependencyIsWhatTheBuildMakes(String artifact, String page) throws IOException {
     String version =
         VERSION.matcher(read(Path.of("pom.xml"))).results().findFirst().orElseThrow().group(1);
     String pom =
         oneLine(read(Path.of("src/library", artifact + ".pom")))
             .replace("${project.version}", version);
-    assertThat(snippets())
+    assertThat(snippets(page))
         .filteredOn(snippet -> snippet.startsWith(DEPENDENCY) && snippet.contains(artifact))
         .singleElement()
         .satisfies(
@@ -55,9 +55,9 @@ class SdkDocumentationTest {
                 assertThat(pom).contains(oneLine(dependency.replaceAll("</?dependency>", ""))));
   }
 
-  private static List<String> snippets() throws IOException {
+  private static List<String> snippets(String page) throws IOException {
     return SNIPPET
-        .matcher(Files.readString(PAGE))
+        .matcher(Files.readString(PAGES.resolve(page)))
         .results()
         .map(SdkDocumentationTest::body)
         .toList();

@@ -18,7 +18,22 @@ import org.justonce.platform.SeededClassLoader;
 import org.justonce.platform.SeededEnvironment;
 import org.justonce.provider.reconcile.TestedShop;
 
-/** Runs random simulations of a shop, and shrinks the history (log of steps) of a failing run. */
+/**
+ * Runs random simulations of a shop, and shrinks the history (log of steps) of a failing run.
+ *
+ * <p>The real services run on PostgreSQL under a virtual clock, without a server. Stand-ins for
+ * Stripe and the generic protocol keep their own ledgers. Shops, customers, operators, providers'
+ * staff and banks act in random order. Webhooks are dropped, delayed and repeated, calls fail
+ * before or after they take effect, nodes crash, and the tables are restored from backups. {@link
+ * BookkeepingInvariants}, {@link ProviderCallInterceptor}, {@link FourEyesInvariant}, {@link
+ * Subscriber}, {@link HoldActions} and {@link JournalInvariants} check the invariants, and {@link
+ * Simulation} checks that a failing item or provider delays only itself.
+ *
+ * <p>{@code simulation.histories} counts orders, of which a seed interleaves ten. The simulation
+ * has one thread; {@code LaneTest} and the contract tests cover concurrency. A seed always gives
+ * the same histories, so code under simulation must take the time and all ids from {@code
+ * StoredInstant}, {@code Identifiers} or the database's clock.
+ */
 @OnPostgres
 @ExtendWith(SeededClassLoader.class)
 class SimulationTest {

@@ -11,7 +11,24 @@ import org.justonce.it.rig.ZooKeeper;
 
 /**
  * The long chaos tests ("campaigns"). They inject faults ("blows", "strike") into the servers and
- * into the database, broker and provider ("parts"). See src/docs/contributing.md.
+ * into the database, broker and provider ("parts"). See src/docs/contribute/long-tests.md.
+ *
+ * <p>Clients place orders and pay them through all channels, repeatedly and in any order, and retry
+ * with the same key when a response is missing. Meanwhile:
+ *
+ * <ul>
+ *   <li>servers are killed, also at chosen points of the code, paused, and given a wrong clock;
+ *   <li>the database and the broker are killed, stopped and paused, sometimes for longer than any
+ *       client waits;
+ *   <li>the database becomes read-only or slow to commit, or its standby takes over;
+ *   <li>the disks of the database, the broker and the logs fill up;
+ *   <li>the payment provider returns 500;
+ *   <li>the shop that receives webhooks dies, is slow, returns 500 or redirects;
+ *   <li>connections are cut, reset, held and delayed, and the connection pool is emptied.
+ * </ul>
+ *
+ * <p>At the end, {@link CampaignAudit} compares the database with the events and responses that
+ * were received.
  */
 @Tag("chaos")
 class Campaign {

@@ -51,6 +51,12 @@ import org.justonce.it.rig.TestBed;
  * Two servers share a PostgreSQL and a stand-alone broker, and any of the four may go away in the
  * middle. Little traffic in the normal build; {@code ./mvnw verify -Plong -Dtag=messages} takes
  * more. The name of a run is the seed of its moments.
+ *
+ * <p>Every message must take effect once, none may be given up, and every event must arrive, with
+ * first deliveries in order. {@code messages.torn} messages are consumed while the broker and the
+ * database are killed. {@code messages.waiting} messages wait while the database is down for {@code
+ * messages.outage-seconds}. {@code messages.orders} orders are placed and paid while servers are
+ * paused and killed. {@code messages.seeds} repeats the phases with faults at other moments.
  */
 @OwnServers
 @Order(RunOrder.LONG_RUNNING)

@@ -16,7 +16,10 @@ import org.justonce.it.rig.TestBed;
 
 /**
  * Campaigns against the product with one of its protections taken out, to see that they notice. One
- * in the normal build, all by a command; see src/docs/contributing.md.
+ * in the normal build, all by a command; see src/docs/contribute/long-tests.md.
+ *
+ * <p>A run fails unless the matching invariant breaks. {@code -Dcampaign.without=inbox,fence}
+ * chooses among the values of {@link Protection}.
  */
 @OwnServers
 @Order(RunOrder.LONG_RUNNING)

@@ -45,6 +45,10 @@ import org.justonce.it.rig.TestBed;
  * Checks that no request or job costs more in an old shop with many orders than in a young shop.
  * The cost is the number of database pages that PostgreSQL reads. All figures are written to {@code
  * target/growth.txt}.
+ *
+ * <p>At both sizes, the test calls each operation of the API, opens each console page with each
+ * filter, and runs each periodic job. It fails if a statement reads more than twice as many pages,
+ * plus 100. One that reads the money of a day may take 10 pages for each order of that day instead.
  */
 @Tag("proof")
 @Tag("not-per-server")

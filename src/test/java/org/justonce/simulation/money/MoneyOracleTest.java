@@ -13,6 +13,26 @@ import org.justonce.provider.reconcile.TestedShop;
 
 /**
  * Compares the books with what customers really paid, in histories made of all {@link Dimensions}.
+ *
+ * <p>A history follows one payment, and these rules must hold:
+ *
+ * <ul>
+ *   <li>When all reports are in, money counts once, and no more can be refunded than the provider
+ *       has left. If nobody erred and the money fits its order, the books are right.
+ *   <li>A hold is kept while it is an order's only money, and is captured once or released.
+ *   <li>A reported refund or dispute lies on the right order, on unallocated money, or waits. No
+ *       refund is made twice, or stays pending unnoticed.
+ *   <li>{@code DualControl} accepts each correction of the simulated operator, and the books and
+ *       the journal then equal the truth.
+ *   <li>At the end, each debt can be booked or written off, and exactly what is left can be
+ *       refunded.
+ *   <li>A shop that follows its events knows the refunded and disputed amounts.
+ * </ul>
+ *
+ * <p>To cover a new case, add a value to a dimension, so that it meets all the others. {@code
+ * ScenariosTest} fails if the default histories lack a pair of values that {@code Exclusions}
+ * allows. In {@code -Dmoney.history}, a slash separates several histories. Progress and failures
+ * appear as they occur, in the test's output file in {@code target/surefire-reports}.
  */
 @OnPostgres
 @ExtendWith(SeededClassLoader.class)
