@@ -67,7 +67,7 @@
     <it.jit>${test.unverified} -XX:TieredStopAtLevel=1</it.jit>
 
     <!-- settings of liberty:run only: development data, a persistent data folder, a broker on loopback,
-         and the examples' payment provider with its published webhook secret -->
+         and the test provider with its published webhook secret -->
     <liberty.bootstrap.justonce.http.kind>plain</liberty.bootstrap.justonce.http.kind>
     <liberty.bootstrap.justonce.db.kind>derby</liberty.bootstrap.justonce.db.kind>
     <liberty.bootstrap.justonce.broker.kind>embedded</liberty.bootstrap.justonce.broker.kind>
@@ -80,6 +80,7 @@
     <liberty.bootstrap.justonce.broker.acceptor>tcp://127.0.0.1:61616</liberty.bootstrap.justonce.broker.acceptor>
     <liberty.bootstrap.justonce.payment.providers.demo.url>http://127.0.0.1:9090</liberty.bootstrap.justonce.payment.providers.demo.url>
     <liberty.bootstrap.justonce.payment.providers.demo.lookups>true</liberty.bootstrap.justonce.payment.providers.demo.lookups>
+    <liberty.bootstrap.justonce.payment.providers.demo.poll-interval>PT10S</liberty.bootstrap.justonce.payment.providers.demo.poll-interval>
     <liberty.bootstrap.justonce.payment.providers.demo.webhook-secrets>whsec_anVzdG9uY2UtZGV2ZWxvcG1lbnQtc2VjcmV0LTE=</liberty.bootstrap.justonce.payment.providers.demo.webhook-secrets>
   </properties>
 
@@ -759,6 +760,31 @@
             <version>3.6.4</version>
             <!-- that scope has the JMS client and an implementation of JSON -->
             <configuration><mainClass>org.justonce.demo.Demo</mainClass><classpathScope>test</classpathScope></configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- ./mvnw -q -Pshop: the test provider and the example shop. Its folder lets it run beside the demo -->
+    <profile>
+      <id>shop</id>
+      <build>
+        <defaultGoal>compiler:compile exec:java</defaultGoal>
+        <directory>${project.basedir}/target/shop</directory>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compileSourceRoots>
+                <root>${project.basedir}/src/client/java</root>
+                <root>${project.basedir}/src/demo/java</root>
+              </compileSourceRoots>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <version>3.6.4</version>
+            <configuration><mainClass>org.justonce.demo.Sandbox</mainClass><classpathScope>test</classpathScope></configuration>
           </plugin>
         </plugins>
       </build>

@@ -379,6 +379,8 @@ class ArchitectureTest {
         .doNotHaveFullyQualifiedName(ROOT + "launcher.Launcher")
         .and()
         .doNotHaveFullyQualifiedName(ROOT + "demo.Demo")
+        .and()
+        .doNotHaveFullyQualifiedName(ROOT + "demo.Sandbox")
         .and(
             describe(
                 "are no part of it", type -> !type.getName().startsWith(ROOT + "platform.Log$")))
@@ -419,7 +421,8 @@ class ArchitectureTest {
   private static ArchRule onlyKnownLibraries() {
     return classes()
         .that()
-        .resideOutsideOfPackages(ROOT + "broker", ROOT + "adapter")
+        // demo.web, which is not in the archive, uses the JDK's HTTP server.
+        .resideOutsideOfPackages(ROOT + "broker", ROOT + "adapter", ROOT + "demo.web")
         .should()
         .onlyDependOnClassesThat(
             describe(

@@ -16,8 +16,8 @@ import org.justonce.client.Outcome;
 /** A client of the HTTP API, with the development API keys. A call that fails ends the demo. */
 final class Api {
 
-  private static final String SHOP_API_KEY = "demo-key-a";
-  private static final String OPERATOR_API_KEY = "demo-key-ops";
+  static final String SHOP_API_KEY = "demo-key-a";
+  static final String OPERATOR_API_KEY = "demo-key-ops";
   private static final Pattern NEXT_PAGE = Pattern.compile("<([^>]+)>; rel=\"next\"");
 
   /** The timeout is long, since the demo would count an automatic retry as an extra duplicate. */

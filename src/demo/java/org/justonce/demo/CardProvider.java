@@ -2,68 +2,60 @@ package org.justonce.demo;
 
 import jakarta.json.JsonObject;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.URI;
+import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.nio.file.Path;
+import java.net.http.HttpResponse;
 import java.util.List;
-import org.justonce.client.JustonceClient;
-import org.justonce.client.Outcome;
+import java.util.Optional;
+import org.justonce.demo.provider.TestProvider;
+import org.justonce.demo.web.Jsons;
 
-/** Runs the example payment provider {@code DemoProvider.java} as a process, and calls it. */
+/** Calls the test provider for the demo. It starts the provider, unless that is running already. */
 final class CardProvider implements AutoCloseable {
 
-  /** The provider's name in the settings of the development server. */
-  static final String NAME = "demo";
-
-  private static final Path SOURCE = Path.of("src/docs/examples/DemoProvider.java");
-
-  private final JustonceClient client =
-      JustonceClient.builder().deadline(Wait.TIMEOUT).tryTimeout(Wait.TIMEOUT).build();
+  private final HttpClient http = HttpClient.newHttpClient();
   private final URI address;
-  private final Process process;
+  private final Optional<TestProvider> startedHere;
 
-  private CardProvider(URI address, Process process) {
-    this.address = address;
-    this.process = process;
+  CardProvider(Addresses addresses) {
+    address = addresses.provider();
+    startedHere =
+        Ports.isOpen(address) ? Optional.empty() : Optional.of(startTestProvider(addresses));
   }
 
-  static CardProvider start(Addresses addresses) {
-    URI address = addresses.provider();
-    if (Ports.isOpen(address)) {
-      throw new DemoException(
-          "Its payment provider needs port %d, which is taken. Is DemoProvider.java, or another demo, running?"
-              .formatted(address.getPort()));
-    }
-    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-    ProcessBuilder command =
-        new ProcessBuilder(java, "-XX:TieredStopAtLevel=1", SOURCE.toString())
-            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-            .redirectError(ProcessBuilder.Redirect.INHERIT);
-    command.environment().put("DEMO_PROVIDER_PORT", String.valueOf(address.getPort()));
-    command.environment().put("JUSTONCE_HTTP_PORT", String.valueOf(addresses.server().getPort()));
+  static TestProvider startTestProvider(Addresses addresses) {
+    int port = addresses.provider().getPort();
     try {
-      Process process = command.start();
-      Runtime.getRuntime().addShutdownHook(new Thread(process::destroy));
-      Wait.until("its payment provider", () -> !process.isAlive() || Ports.isOpen(address));
-      if (!process.isAlive()) {
-        throw new DemoException(SOURCE + " did not start. Run the demo in the project's folder.");
-      }
-      return new CardProvider(address, process);
+      return new TestProvider(
+          port,
+          addresses.server(),
+          TestProvider.DEVELOPMENT_SECRET,
+          addresses.dataFolder().resolve("test-provider"));
+    } catch (BindException e) {
+      throw new DemoException(
+          "The test provider needs port %d, which is taken. Is the shop or the demo running already?"
+              .formatted(port),
+          e);
     } catch (IOException e) {
-      throw new DemoException(SOURCE + " did not start.", e);
+      throw new DemoException("The test provider cannot start: " + e.getMessage(), e);
     }
   }
 
-  /**
-   * Pays as the customer would, and returns whether the provider's webhook took effect or was a
-   * duplicate. Each call sends the same webhook again.
-   */
-  Disposition payAndDeliverWebhook(String paymentId) {
-    String[] statusAndBody = get("/pay/" + paymentId).text().strip().split(" ", 2);
-    if (!statusAndBody[0].equals("200")) {
-      throw new DemoException("A webhook got " + String.join(" ", statusAndBody));
+  /** Pays as the customer would, and returns what became of each delivery of the webhook. */
+  List<Disposition> pay(String paymentId, boolean deliversTwice) {
+    String form = "action=pay&webhook=" + (deliversTwice ? "twice" : "once");
+    HttpRequest.Builder request =
+        request("/pay/" + paymentId).POST(HttpRequest.BodyPublishers.ofString(form));
+    return send(request, 303).lines().map(CardProvider::disposition).toList();
+  }
+
+  private static Disposition disposition(String delivery) {
+    if (!delivery.startsWith("200 ")) {
+      throw new DemoException(delivery);
     }
-    return switch (Response.parse(statusAndBody[1]).getString("outcome")) {
+    return switch (Jsons.parse(delivery.substring("200 ".length())).getString("outcome")) {
       case "DUPLICATE_DELIVERY" -> Disposition.MESSAGE;
       case "ALREADY_PAID" -> Disposition.DOMAIN;
       default -> Disposition.EFFECT;
@@ -72,26 +64,42 @@ final class CardProvider implements AutoCloseable {
 
   /** What the customer was charged, in minor units. */
   long chargedMinor(String paymentId) {
-    JsonObject payment = get("/payments/" + paymentId).json();
-    return payment.getString("status").equals("paid")
-        ? payment.getJsonNumber("amountMinor").longValueExact()
-        : 0;
+    JsonObject payment = get("/payments/" + paymentId);
+    return payment.getString("status").equals("paid") ? Jsons.number(payment, "amountMinor") : 0;
   }
 
   List<JsonObject> refunds(String paymentId) {
-    return get("/payments/" + paymentId + "/refunds").items();
+    return Jsons.objects(get("/payments/" + paymentId + "/refunds"), "items");
   }
 
-  private Response get(String path) {
-    Outcome outcome = client.send(HttpRequest.newBuilder(address.resolve(path)).build());
-    if (outcome.kind() != Outcome.Kind.DONE) {
-      throw new DemoException("Its payment provider failed: " + outcome + " " + outcome.text());
+  private JsonObject get(String path) {
+    return Jsons.parse(send(request(path), 200));
+  }
+
+  private HttpRequest.Builder request(String path) {
+    return HttpRequest.newBuilder(address.resolve(path)).timeout(Wait.TIMEOUT);
+  }
+
+  private String send(HttpRequest.Builder request, int expectedStatus) {
+    try {
+      HttpResponse<String> response =
+          http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+      if (response.statusCode() != expectedStatus) {
+        throw new DemoException(
+            "The test provider at %s returned %d: %s"
+                .formatted(address, response.statusCode(), response.body()));
+      }
+      return response.body();
+    } catch (IOException e) {
+      throw new DemoException("The test provider at " + address + " did not respond.", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new DemoException("It was interrupted.", e);
     }
-    return new Response(200, false, outcome.text());
   }
 
   @Override
   public void close() {
-    process.destroyForcibly().onExit().join();
+    startedHere.ifPresent(TestProvider::close);
   }
 }

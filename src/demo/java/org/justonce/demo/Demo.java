@@ -23,7 +23,7 @@ public final class Demo {
       Addresses addresses = Addresses.of(environment);
       Api api = Api.connect(addresses.server());
       try (Broker broker = new Broker(addresses);
-          CardProvider cardProvider = CardProvider.start(addresses)) {
+          CardProvider cardProvider = new CardProvider(addresses)) {
         Report report = new Report(out);
         ExpectedTotals expectedTotals = new ExpectedTotals(api, cardProvider);
         new Scenario(api, broker, cardProvider, expectedTotals, report).run();

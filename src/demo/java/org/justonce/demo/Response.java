@@ -1,24 +1,14 @@
 package org.justonce.demo;
 
 import jakarta.json.JsonObject;
-import jakarta.json.JsonReader;
-import jakarta.json.spi.JsonProvider;
-import java.io.StringReader;
 import java.util.List;
+import org.justonce.demo.web.Jsons;
 
 /** A successful HTTP response or JMS reply. A replay has {@code Idempotent-Replayed} set. */
 record Response(int status, boolean isReplay, String text) {
 
-  private static final JsonProvider JSON = JsonProvider.provider();
-
-  static JsonObject parse(String text) {
-    try (JsonReader reader = JSON.createReader(new StringReader(text))) {
-      return reader.readObject();
-    }
-  }
-
   JsonObject json() {
-    return parse(text);
+    return Jsons.parse(text);
   }
 
   String id() {
@@ -26,7 +16,7 @@ record Response(int status, boolean isReplay, String text) {
   }
 
   List<JsonObject> items() {
-    return json().getJsonArray("items").getValuesAs(JsonObject.class);
+    return Jsons.objects(json(), "items");
   }
 
   /** Tells a new effect (201) from a duplicate by idempotency key (API) or reference (DOMAIN). */

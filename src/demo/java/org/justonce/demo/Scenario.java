@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.justonce.demo.provider.TestProvider;
 
 /**
  * The demo's script: a coffee roaster's orders, payments and refunds, sent with duplicates. Each
@@ -57,12 +58,7 @@ final class Scenario {
   /** Restocks the products, and returns how often the demo has now run on this server. */
   private int restock() {
     for (Product product : Product.values()) {
-      api.sendAsOperator(
-          "PUT",
-          product.path(),
-          """
-          {"name":"%s","currency":"EUR","priceMinor":%s}"""
-              .formatted(product.title, product.priceMinor));
+      api.sendAsOperator("PUT", product.path(), product.json());
     }
     int run = 1;
     while (addStock(ESPRESSO, run) != EFFECT) {
@@ -92,9 +88,7 @@ final class Scenario {
     report.printStep(
         reference,
         "card payment, webhook delivered twice",
-        List.of(
-            cardProvider.payAndDeliverWebhook(paymentId),
-            cardProvider.payAndDeliverWebhook(paymentId)),
+        cardProvider.pay(paymentId, /* deliversTwice= */ true),
         EFFECT,
         MESSAGE);
     totals.expectCardPayment(
@@ -121,13 +115,13 @@ final class Scenario {
     String orderId = responses.get(0).id();
     long totalMinor = ESPRESSO.priceMinor + KETTLE.priceMinor + POSTAGE_MINOR;
     String paymentId = startCardPayment(orderId);
-    Disposition byWebhook = cardProvider.payAndDeliverWebhook(paymentId);
+    Disposition byWebhook = cardProvider.pay(paymentId, /* deliversTwice= */ false).get(0);
     Response byShop =
         api.post(
             "orders/" + orderId + "/payments",
             """
             {"provider":"%s","providerRef":"%s","amountMinor":%s,"currency":"EUR"}"""
-                .formatted(CardProvider.NAME, paymentId, totalMinor));
+                .formatted(TestProvider.NAME, paymentId, totalMinor));
     report.printStep(
         reference,
         "card payment, by webhook and by the shop",
@@ -226,7 +220,7 @@ final class Scenario {
     cardOrderIds.add(orderId);
     return api.post(
             "orders/" + orderId + "/payment-requests",
-            "{\"provider\":\"" + CardProvider.NAME + "\"}")
+            "{\"provider\":\"" + TestProvider.NAME + "\"}")
         .json()
         .getString("providerPaymentId");
   }

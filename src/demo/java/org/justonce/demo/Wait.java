@@ -13,6 +13,12 @@ final class Wait {
 
   private Wait() {}
 
+  static void withoutTimeout(BooleanSupplier condition) {
+    while (!condition.getAsBoolean()) {
+      LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+    }
+  }
+
   /** Throws {@link DemoException} if the condition does not hold within the timeout. */
   static void until(String description, BooleanSupplier condition) {
     long startNanos = System.nanoTime();

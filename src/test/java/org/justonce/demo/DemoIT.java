@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
@@ -23,12 +24,13 @@ class DemoIT {
   private final Map<String, String> environment = new HashMap<>();
   private final ByteArrayOutputStream output = new ByteArrayOutputStream();
 
-  DemoIT(TestBed testBed) {
+  DemoIT(TestBed testBed, @TempDir Path dataFolder) {
     deployment = testBed.onPostgres();
     environment.put("JUSTONCE_HTTP_PORT", String.valueOf(deployment.server().setup().httpPort()));
     environment.put("JUSTONCE_BROKER_URL", deployment.server().setup().brokerUrl());
     environment.put("JUSTONCE_BROKER_PASSWORD", ServerSetup.BROKER_PASSWORD);
     environment.put("DEMO_PROVIDER_PORT", String.valueOf(testBed.demoProviderPort()));
+    environment.put("DEMO_DATA_DIR", dataFolder.toString());
   }
 
   private int run() {
@@ -40,11 +42,11 @@ class DemoIT {
   }
 
   @Test
-  void theDemosTotalsReconcileAndItsOutputMatchesTheReadme() throws IOException {
+  void theDemosTotalsReconcileAndItsOutputMatchesTheManual() throws IOException {
     assertThat(run()).as(output.toString(UTF_8)).isEqualTo(Demo.EXIT_OK);
 
     assertThat(output.toString(UTF_8)).contains("The books agree.");
-    assertThat(withoutOrderNumbers(Files.readString(Path.of("README.md"))))
+    assertThat(withoutOrderNumbers(Files.readString(Path.of("src/docs/start/demo.md"))))
         .containsSequence(withoutOrderNumbers(output.toString(UTF_8)));
   }
 

@@ -301,7 +301,12 @@ public abstract class ProviderProtocolContract {
     return PaymentEventReader.ofCallback(PROVIDER_NAME, verified.body());
   }
 
-  private static <T> T resultOf(ProviderOutcome<T> outcome) {
+  /** The provider as Justonce sees it, through the adapter under test. */
+  protected final PaymentProvider provider() {
+    return provider;
+  }
+
+  protected static <T> T resultOf(ProviderOutcome<T> outcome) {
     return outcome.resultIfDone().orElseThrow(() -> new AssertionError(outcome));
   }
 }

@@ -43,6 +43,7 @@ import org.justonce.provider.WebhookResult;
 @ApplicationScoped
 public class GenericProtocol implements ProviderProtocol {
 
+  private static final String ORDER_REFERENCE = "Justonce-Order-Reference";
   private static final int MAX_BODY_BYTES = 64 * 1024;
   private static final Set<Integer> SUCCESS = Set.of(200, 201);
 
@@ -88,7 +89,14 @@ public class GenericProtocol implements ProviderProtocol {
   @Override
   public ProviderPayment open(ProviderSettings provider, CheckoutRequest request)
       throws IOException, TimeoutException, InterruptedException {
-    return ProviderPayment.read(post(http, provider, "/payments", request.key(), request.body()));
+    Map<String, String> headers = new TreeMap<>(postHeaders(request.key()));
+    if (request.orderReference() != null) {
+      // It is no field of the body, because a provider may reject unknown fields, and because the
+      // retry of an attempt that an earlier release has begun must have the same body.
+      headers.put(ORDER_REFERENCE, ProviderHttp.urlEncode(request.orderReference()));
+    }
+    OutboundRequest call = request(provider, "POST", "/payments", headers, request.body());
+    return ProviderPayment.read(successBody(http.send(provider, call, MAX_BODY_BYTES)));
   }
 
   @Override
@@ -125,14 +133,12 @@ public class GenericProtocol implements ProviderProtocol {
   static byte[] post(
       ProviderHttp http, ProviderSettings provider, String path, String key, String body)
       throws IOException, TimeoutException, InterruptedException {
-    OutboundRequest request =
-        request(
-            provider,
-            "POST",
-            path,
-            Map.of("Content-Type", "application/json", "Idempotency-Key", key),
-            body);
+    OutboundRequest request = request(provider, "POST", path, postHeaders(key), body);
     return successBody(http.send(provider, request, MAX_BODY_BYTES));
+  }
+
+  private static Map<String, String> postHeaders(String key) {
+    return Map.of("Content-Type", "application/json", "Idempotency-Key", key);
   }
 
   static OutboundRequest request(

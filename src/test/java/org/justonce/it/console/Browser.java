@@ -107,6 +107,15 @@ final class Browser implements AutoCloseable {
     driver.get(consoleUri.resolve("/admin/" + page).toString());
   }
 
+  /** Opens a page of any site and waits until it has loaded. */
+  void visit(URI page) {
+    driver.get(page.toString());
+  }
+
+  void goBack() {
+    driver.navigate().back();
+  }
+
   String title() {
     return driver.getTitle();
   }
@@ -177,6 +186,10 @@ final class Browser implements AutoCloseable {
 
   void press(String button) {
     click(find(button(button)));
+  }
+
+  void doubleClick(String button) {
+    new Actions(driver).doubleClick(find(button(button))).perform();
   }
 
   /** Presses Filter and waits for the new page, because the old page may also satisfy the test. */

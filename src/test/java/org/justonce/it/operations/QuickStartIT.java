@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.justonce.it.rig.Call;
 import org.justonce.it.rig.Maven;
 import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.Ports;
@@ -25,7 +26,9 @@ import org.justonce.it.rig.ProcessEnd;
 import org.justonce.it.rig.ProductSources;
 import org.justonce.it.rig.RunOrder;
 
-/** Runs the README's first two commands in a clean copy of the sources. */
+/**
+ * Runs the README's commands for the server, the shop and the demo in a clean copy of the sources.
+ */
 @OwnServers
 @Order(RunOrder.LONG_RUNNING)
 @Tag("landing")
@@ -35,7 +38,7 @@ class QuickStartIT {
   @TempDir private Path projectCopy;
 
   @Test
-  void libertyRunStartsTheServerAndTheDemoSucceeds() throws IOException {
+  void libertyRunStartsTheServerAndTheShopAndTheDemoWorkBesideIt() throws IOException {
     Maven.copyProject(projectCopy, "liberty", "sql", "src");
     // a full build leaves these packages in target/classes
     for (String name : ProductSources.OUTSIDE_WAR) {
@@ -79,7 +82,7 @@ class QuickStartIT {
               () ->
                   assertThat(http.send(metrics, HttpResponse.BodyHandlers.ofString()).body())
                       .containsPattern("justonce_queue_consumers\\{.*\"justonce.orders\".*} 5"));
-      runDemo(port, brokerUrl, providerPort);
+      runShopAndDemo(port, brokerUrl, providerPort);
     } finally {
       List<ProcessHandle> server = maven.descendants().toList();
       server.forEach(ProcessHandle::destroyForcibly);
@@ -95,6 +98,33 @@ class QuickStartIT {
           .map(name -> name.replaceFirst("WEB-INF/classes/org/justonce/(\\w+)/.*", "$1"))
           .contains("order")
           .doesNotContainAnyElementsOf(ProductSources.OUTSIDE_WAR);
+    }
+  }
+
+  /** The demo uses the provider that the shop's command has started. */
+  private void runShopAndDemo(int port, String brokerUrl, int providerPort) throws IOException {
+    int shopPort = Ports.free();
+    Path log = projectCopy.resolve("shop.log");
+    ProcessBuilder command = Maven.command(projectCopy, log, "-q", "-Pshop");
+    command.environment().put("JUSTONCE_HTTP_PORT", String.valueOf(port));
+    command.environment().put("DEMO_PROVIDER_PORT", String.valueOf(providerPort));
+    command.environment().put("DEMO_SHOP_PORT", String.valueOf(shopPort));
+    Process shop = command.start();
+    try {
+      await("the shop")
+          .atMost(Duration.ofMinutes(10))
+          .until(() -> !shop.isAlive() || Files.readString(log).contains("Ctrl-C"));
+      assertThat(log).content().contains("Example shop   http://127.0.0.1:" + shopPort + "/");
+      URI cart = URI.create("http://127.0.0.1:" + shopPort + "/");
+      assertThat(
+              new Call(HttpClient.newHttpClient(), cart, "GET", HttpRequest.BodyPublishers.noBody())
+                  .send()
+                  .text())
+          .contains("Hand grinder", "Check out");
+      runDemo(port, brokerUrl, providerPort);
+    } finally {
+      shop.descendants().forEach(ProcessHandle::destroyForcibly);
+      ProcessEnd.kill(shop);
     }
   }
 

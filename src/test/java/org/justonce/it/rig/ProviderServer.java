@@ -25,8 +25,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A stub of a payment provider that speaks Justonce's own protocol (src/docs/providers.md), on a
- * loopback port. It creates one payment or refund per {@code Idempotency-Key}.
+ * A stub of a payment provider that speaks Justonce's own protocol
+ * (reference/provider-protocol.md), on a loopback port. It creates one payment or refund per {@code
+ * Idempotency-Key}.
  *
  * <p>Requests are recorded, and responses scripted, per <em>target</em>. The target of a payment is
  * the order's id, that of a capture or cancellation is the payment id in its URL, and that of a

@@ -21,9 +21,9 @@ import org.justonce.stripe.StripeApi.Response;
 
 /**
  * An in-memory fake of a payment provider that implements Justonce's own (generic) HTTP protocol.
- * It behaves as badly as {@code providers.md} allows: it forgets idempotency keys after a day,
- * refunds more than was paid, and captures again under a new key. A page is a hosted checkout page.
- * Staff are the shop's employees, who use the provider's dashboard. Amounts are in euro cents.
+ * It behaves as badly as that protocol allows: it forgets idempotency keys after a day, refunds
+ * more than was paid, and captures again under a new key. A page is a hosted checkout page. Staff
+ * are the shop's employees, who use the provider's dashboard. Amounts are in euro cents.
  */
 public final class GenericAccount {
 

@@ -1,0 +1,78 @@
+package org.justonce.demo.shop;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.justonce.client.JustonceClient;
+import org.justonce.demo.web.HttpError;
+import org.justonce.demo.web.Jsons;
+import org.justonce.demo.web.Reply;
+import org.justonce.demo.web.Request;
+import org.justonce.demo.web.WebServer;
+
+/** The shop's routes and its checkout. Justonce keeps the products, the stock and the orders. */
+public record Shop(Justonce justonce, String provider, URI address, List<String> skus) {
+
+  /** Serves the shop, and keeps its shipments in the folder. */
+  public void start(WebServer server, Path folder) {
+    Shipping shipping = Shipping.subscribe(justonce, address + "/webhook", folder);
+    Pages pages = new Pages(justonce, shipping);
+    server.on("GET /", request -> pages.cart(skus));
+    server.on("POST /checkout", this::checkOut);
+    server.on("GET /orders/{id}", pages::order);
+    server.on("POST /orders/{id}/payment", request -> pay(request.id()));
+    server.on("POST /webhook", shipping::receive);
+    server.start();
+  }
+
+  private Reply checkOut(Request request) {
+    List<JsonObject> lines =
+        request.form().entrySet().stream()
+            .map(Shop::line)
+            .filter(line -> Jsons.number(line, "quantity") > 0)
+            .toList();
+    if (lines.isEmpty()) {
+      throw new HttpError(400, "Your cart is empty. Go back, and choose a product.");
+    }
+    // The query has the cart's random id. So a double click or a reload sends the same key, and
+    // gets
+    // the same order. Justonce forgets the key after a day, but it never forgets the reference.
+    String key =
+        UUID.nameUUIDFromBytes((request.query() + request.body()).getBytes(UTF_8)).toString();
+    JsonObjectBuilder order =
+        Jsons.object()
+            .add("reference", "W-" + key.substring(24))
+            .add("currency", "EUR")
+            .add("lines", Jsons.array(lines));
+    return pay(justonce.send("POST", "/orders", order, key).getString("id"));
+  }
+
+  private static JsonObject line(Map.Entry<String, String> field) {
+    long quantity = Request.wholeNumber("The quantity", field.getValue());
+    return Jsons.object().add("sku", field.getKey()).add("quantity", quantity).build();
+  }
+
+  /** Sends the customer to the provider's page, unless the order needs no payment any more. */
+  private Reply pay(String orderId) {
+    String path = "/orders/" + orderId;
+    if (!Pages.isUnpaid(justonce.get(path))) {
+      return Reply.redirect(path, "This order needs no payment.");
+    }
+    JsonObjectBuilder payment =
+        Jsons.object()
+            .add("provider", provider)
+            .add("returnUrl", address + path + "?paid")
+            .add("cancelUrl", address + path);
+    // A new key is right here. Justonce returns the order's open payment, or a new one after a
+    // decline.
+    JsonObject page =
+        justonce.send("POST", path + "/payment-requests", payment, JustonceClient.newKey());
+    return Reply.redirect(page.getString("paymentUrl"), "Pay at the provider.");
+  }
+}
