@@ -112,8 +112,8 @@ public enum OrderProblem implements ProblemType {
       "payment-state-conflict",
       409,
       "The payment's status does not allow this",
-      "Only an unapplied payment can be resolved, and only once. Only a payment with unreadable"
-          + " data can be dismissed.",
+      "Only an unapplied payment can be resolved, and only once. A payment can be dismissed only"
+          + " if its data is unreadable, no provider has confirmed it, or it repeats a reference.",
       "Read the payment to see its status, and who resolved it, when and why.");
 
   private final Description description;

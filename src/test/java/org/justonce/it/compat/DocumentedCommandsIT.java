@@ -16,9 +16,12 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.justonce.demo.provider.TestProvider;
 import org.justonce.it.rig.AppServer;
+import org.justonce.it.rig.Manual;
 import org.justonce.it.rig.OwnServers;
+import org.justonce.it.rig.Ports;
 import org.justonce.it.rig.ServerFolder;
 import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.TestArchive;
@@ -26,7 +29,7 @@ import org.justonce.it.rig.TestBed;
 
 /**
  * Tests that the commands in the manual print the output shown below them. The {@code bash} blocks
- * of each page run in one shell, against a server with development data.
+ * of each page run in one shell, against a server with development data and the test provider.
  */
 @Tag("proof")
 @Tag("not-per-server")
@@ -47,27 +50,48 @@ class DocumentedCommandsIT {
   private static final String BLOCK_SEPARATOR = "=== next block ===";
   private static final int TIMEOUT_MINUTES = 5;
 
-  @AutoClose private final AppServer server;
+  /** The page whose first block sets the variables that all pages use. */
+  private static final String VARIABLES_PAGE = "shop/api.md";
 
-  DocumentedCommandsIT(TestBed bed) {
-    this.server =
-        bed.start(ServerSetup.derby("documented", TestArchive.product()).withDemoProvider(9090));
+  @AutoClose private final AppServer server;
+  @AutoClose private final TestProvider provider;
+
+  DocumentedCommandsIT(TestBed bed) throws IOException {
+    int providerPort = Ports.free();
+    server =
+        bed.start(
+            ServerSetup.derby("documented", TestArchive.product()).withDemoProvider(providerPort));
+    provider =
+        new TestProvider(
+            providerPort,
+            server.uri("/"),
+            TestProvider.DEVELOPMENT_SECRET,
+            Files.createTempDirectory(ServerFolder.ofTests(), "test-provider"));
+  }
+
+  static List<Path> pagesWithCommands() throws IOException {
+    List<Path> pages = new ArrayList<>();
+    for (Path page : Manual.pages()) {
+      if (Files.readString(page).contains("```bash")) {
+        pages.add(page);
+      }
+    }
+    return pages;
+  }
+
+  private static String variables() throws IOException {
+    return BLOCK
+        .matcher(Files.readString(Manual.page(VARIABLES_PAGE)))
+        .results()
+        .findFirst()
+        .orElseThrow()
+        .group(2);
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "src/docs/getting-started.md",
-        "src/docs/api.md",
-        "src/docs/capture.md",
-        "src/docs/messaging.md",
-        "src/docs/monitoring.md",
-        "src/docs/operating.md",
-        "src/docs/providers.md",
-        "src/docs/webhooks.md"
-      })
-  void eachCommandPrintsItsDocumentedOutput(String page) throws Exception {
-    String text = Files.readString(Path.of(page));
+  @MethodSource("pagesWithCommands")
+  void eachCommandPrintsItsDocumentedOutput(Path page) throws Exception {
+    String text = Files.readString(page);
     List<String> commands = new ArrayList<>();
     List<List<String>> expectedOutputs = new ArrayList<>();
     int end = 0;
@@ -100,10 +124,11 @@ class DocumentedCommandsIT {
     return STABLE_OUTPUT.matcher(output).results().map(MatchResult::group).toList();
   }
 
-  private String run(String page, List<String> commands) throws IOException, InterruptedException {
-    Path output = ServerFolder.ofTests().resolve(page.replace('/', '-') + ".log");
+  private String run(Path page, List<String> commands) throws IOException, InterruptedException {
+    Path output = ServerFolder.ofTests().resolve(page.toString().replace('/', '-') + ".log");
     String script =
         "set -eo pipefail\n"
+            + variables()
             + String.join("\necho '" + BLOCK_SEPARATOR + "'\n", commands)
                 .replaceAll(
                     "(?<=usr/servers/)justonce(?=/)", Matcher.quoteReplacement("justonce-test"));

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Reads the manual's commands and example files, and runs commands as a reader does. */
 public final class Manual {
@@ -18,13 +19,28 @@ public final class Manual {
 
   private Manual() {}
 
+  /** Returns the README and every page below {@code src/docs}, relative to the project's folder. */
+  public static List<Path> pages() throws IOException {
+    try (Stream<Path> files = Files.walk(Path.of("src/docs"))) {
+      return Stream.concat(
+              Stream.of(Path.of("README.md")),
+              files.filter(file -> file.toString().endsWith(".md")).sorted())
+          .toList();
+    }
+  }
+
+  /** Returns the file of a page such as {@code shop/api.md}. */
+  public static Path page(String name) {
+    return FOLDER.resolve(name);
+  }
+
   public static Path example(String name) {
     return FOLDER.resolve("examples").resolve(name);
   }
 
   /** Returns the page's {@code sh} blocks, from this heading on. */
   public static List<String> commands(String page, String heading) throws IOException {
-    String text = Files.readString(FOLDER.resolve(page));
+    String text = Files.readString(page(page));
     assertThat(text).contains("\n" + heading + "\n");
     return SHELL_BLOCK
         .matcher(text.substring(text.indexOf("\n" + heading + "\n")))
