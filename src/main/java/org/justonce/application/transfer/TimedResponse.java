@@ -105,14 +105,20 @@ final class TimedResponse extends HttpServletResponseWrapper {
 
   @Override
   public void sendError(int status) throws IOException {
-    isEndedByServer = true;
-    send(0, () -> super.sendError(status));
+    endWithError(() -> super.sendError(status));
   }
 
   @Override
   public void sendError(int status, String message) throws IOException {
+    endWithError(() -> super.sendError(status, message));
+  }
+
+  /** Payara would log a stack trace for each error page that it cannot send. */
+  private void endWithError(Write sendError) throws IOException {
     isEndedByServer = true;
-    send(0, () -> super.sendError(status, message));
+    if (!isCallerGone) {
+      send(0, sendError);
+    }
   }
 
   @Override

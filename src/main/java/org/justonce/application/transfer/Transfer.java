@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import org.justonce.platform.CommonProblem;
+import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
 
 /**
@@ -79,6 +80,9 @@ public final class Transfer {
   /** Null unless the transfer was interrupted in that direction. */
   private Direction interrupted;
 
+  /** Null unless a read has failed. Only the request's thread uses it. */
+  private Exception receiveFailure;
+
   Transfer(SlowCallers slowCallers, Connection connection) {
     this.slowCallers = slowCallers;
     this.connection = connection;
@@ -110,7 +114,28 @@ public final class Transfer {
    * @throws ProblemException 408 {@code request-timeout} if the node has stopped waiting
    */
   long receive(long expectedBytes, BlockingCall read) throws IOException {
-    return await(Direction.RECEIVE, expectedBytes, read);
+    try {
+      return await(Direction.RECEIVE, expectedBytes, read);
+    } catch (IOException | ProblemException e) {
+      receiveFailure = e;
+      throw e;
+    }
+  }
+
+  /**
+   * Returns the problem for an exception that stems from a body which came too slowly or broke off.
+   * It is empty for any other exception.
+   */
+  Optional<Problem> problemIfCausedByBody(Throwable thrown) {
+    for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
+      if (cause.equals(receiveFailure)) {
+        return Optional.of(
+            cause instanceof ProblemException timeout
+                ? timeout.problem()
+                : Problem.of(CommonProblem.UNREADABLE_BODY, "The request body broke off."));
+      }
+    }
+    return Optional.empty();
   }
 
   /**

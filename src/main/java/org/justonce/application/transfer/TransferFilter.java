@@ -8,7 +8,10 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Optional;
 import org.justonce.platform.Log;
+import org.justonce.platform.Problem;
+import org.justonce.platform.ProblemResponse;
 
 /**
  * Routes all reading and writing of a request through its {@link Transfer}. It is the first filter
@@ -35,13 +38,30 @@ public class TransferFilter extends HttpFilter {
       if (!request.isAsyncStarted()) {
         timedResponse.finish();
       }
-    } catch (IOException | UncheckedIOException e) {
-      if (!timedResponse.isCallerGone()) {
+    } catch (IOException | ServletException | RuntimeException e) {
+      // Payara's JAX-RS reads a form before any exception mapper can see a failure.
+      Optional<Problem> problem = transfer.problemIfCausedByBody(e);
+      boolean isFailedWrite =
+          timedResponse.isCallerGone()
+              && (e instanceof IOException || e instanceof UncheckedIOException);
+      if (problem.isPresent() && !response.isCommitted()) {
+        reject(problem.get(), request, response);
+      } else if (!isFailedWrite) {
         throw e;
       }
       LOG.trace("The caller has closed the connection, or was too slow", e);
     } finally {
       load.requestEnded();
+    }
+  }
+
+  private static void reject(
+      Problem problem, HttpServletRequest request, HttpServletResponse response) {
+    try {
+      response.reset();
+      ProblemResponse.write(problem, request, response);
+    } catch (UncheckedIOException e) {
+      LOG.trace("The caller has closed the connection", e);
     }
   }
 

@@ -143,9 +143,11 @@ class SlowCallersIT {
   private void gatherUntilTheExcessIsDropped(String request) {
     double droppedBefore = metric(DROPPED);
     gather(any -> request);
+    // Payara sometimes ends a connection itself, which the application does not count.
+    int endedByServer = ServerKind.ofThisRun() == ServerKind.PAYARA ? 10 : 0;
     await("all but the allowed callers are dropped")
         .atMost(Duration.ofMinutes(3))
-        .until(() -> metric(DROPPED) - droppedBefore >= CROWD - MAX_SLOW_CALLERS);
+        .until(() -> metric(DROPPED) - droppedBefore >= CROWD - MAX_SLOW_CALLERS - endedByServer);
   }
 
   private void assertOthersAreServed() {
@@ -186,9 +188,12 @@ class SlowCallersIT {
   @ParameterizedTest
   @MethodSource("unfinishedRequests")
   void othersAreServedBesideCallersWhoSendSlowly(String request) {
+    int complaintsBefore = site.server().complaints().size();
     gatherUntilTheExcessIsDropped(request);
     assertOthersAreServed();
     assertThat(metric("justonce_slow_callers")).isBetween(1.0, (double) MAX_SLOW_CALLERS);
+    // Open Liberty writes up to ten files for each kind of failure, but nothing for each caller.
+    assertThat(site.server().complaints()).hasSizeLessThan(complaintsBefore + 50);
     assertThat(site.server().log()).contains("callers send or read slowly");
   }
 
@@ -207,8 +212,8 @@ class SlowCallersIT {
     gatherUntilTheExcessIsDropped(
         get("/jakarta.faces.resource/components.js.xhtml?ln=primefaces", "").repeat(20));
     assertOthersAreServed();
-    // Mojarra, the Faces of WildFly and Payara, logs a line for each script that broke off.
-    int allowed = ServerKind.ofThisRun() == ServerKind.LIBERTY ? 10 : 2 * CROWD;
+    // Mojarra, the Faces of WildFly, logs a line for each script that broke off.
+    int allowed = ServerKind.ofThisRun() == ServerKind.WILDFLY ? 2 * CROWD : 10;
     assertThat(site.server().complaints()).hasSizeLessThan(complaintsBefore.size() + allowed);
   }
 
