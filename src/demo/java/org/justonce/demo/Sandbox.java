@@ -45,13 +45,8 @@ public final class Sandbox implements AutoCloseable {
     Addresses addresses = Addresses.of(environment);
     TestProvider provider = CardProvider.startTestProvider(addresses);
     try {
-      if (!Ports.isOpen(addresses.server())) {
-        out.println(
-            "Waiting for Justonce at "
-                + addresses.server()
-                + ". Start it with ./mvnw liberty:run.");
-        Wait.withoutTimeout(() -> Ports.isOpen(addresses.server()));
-      }
+      out.println("Waiting for Justonce at " + addresses.server() + " (./mvnw liberty:run).");
+      Wait.withoutTimeout(() -> Ports.isOpen(addresses.server()));
       addMissingProducts(Api.connect(addresses.server()));
       WebServer shop = startShop(addresses);
       out.printf(

@@ -49,16 +49,17 @@ final class PaymentPages {
         "Payments",
         rows.isEmpty()
             ? "<p>There is no payment yet. One appears here when a shop requests it.</p>"
-            : "<table><tr><th>Order<th>Amount<th>Status</tr>" + rows + "</table>");
+            : "<table><tr><th>Order<th>Amount<th>Status<th>Balance</tr>" + rows + "</table>");
   }
 
   private static String listRow(Payment payment) {
-    return "<tr><td><a href=\"%s\">%s</a><td>%s<td>%s</tr>"
+    return "<tr><td><a href=\"%s\">%s</a><td>%s<td>%s<td>%s</tr>"
         .formatted(
             pathOf(payment),
             escape(payment.orderName()),
             money(payment, payment.amountMinor()),
-            payment.status().wireName());
+            payment.status().wireName(),
+            money(payment, payment.balanceMinor()));
   }
 
   Reply showPayment(Request request) {
@@ -163,6 +164,6 @@ final class PaymentPages {
   private static Reply page(String title, String content) {
     String header =
         "<b>Test provider</b>: no real money moves here. <a href=\"/\">All payments</a>";
-    return Reply.html(Html.page("#3f3a9e", header, title, content));
+    return Reply.html(200, Html.page("#3f3a9e", header, title, content));
   }
 }

@@ -30,14 +30,14 @@ public record Justonce(URI address, String apiKey) {
         .header("Content-Type", "application/json");
   }
 
-  private static JsonObject result(Outcome outcome) {
+  private JsonObject result(Outcome outcome) {
     return switch (outcome.kind()) {
       case DONE -> Jsons.parse(outcome.text());
       case REFUSED ->
           throw new HttpError(409, outcome.problem().map(Problem::detail).orElseGet(outcome::text));
       case NOT_DONE, UNKNOWN ->
           throw new HttpError(
-              503, "Justonce did not complete the call. It is safe to reload this page.");
+              503, "Is Justonce running at " + address + "? It is safe to reload this page.");
     };
   }
 }

@@ -2,7 +2,6 @@ package org.justonce.demo.shop;
 
 import static java.util.stream.Collectors.joining;
 import static org.justonce.demo.web.Html.escape;
-import static org.justonce.demo.web.Html.money;
 
 import jakarta.json.JsonObject;
 import java.util.List;
@@ -15,10 +14,13 @@ import org.justonce.demo.web.Request;
 /** The shop's two pages: the cart and an order. */
 record Pages(Justonce justonce, Shipping shipping) {
 
+  private static final String RELOAD = "<script>setTimeout(() => location.reload(), 1000)</script>";
+
   Reply cart(List<String> skus) {
     String rows =
         skus.stream().map(sku -> row(justonce.get("/products/" + sku))).collect(joining());
     return page(
+        200,
         "Your cart",
         """
         <form method="post" action="/checkout?cart=%s"><table><tr><th>Product<th>Price<th>Quantity</tr>%s</table>
@@ -28,56 +30,66 @@ record Pages(Justonce justonce, Shipping shipping) {
 
   private static String row(JsonObject product) {
     return """
-        <tr><td><label for="%1$s">%2$s</label><td>%3$s<td><input type="number" id="%1$s" name="%1$s" min="0" value="0"></tr>"""
+        <tr><td><label for="%1$s">%2$s</label><td>%3$s
+        <td><input type="number" id="%1$s" name="%1$s" min="0" value="0"></tr>"""
         .formatted(
             escape(product.getString("sku")),
             escape(product.getString("name", "")),
-            money(Jsons.number(product, "priceMinor"), "EUR"));
+            euros(product, "priceMinor"));
   }
 
-  /**
-   * Coming back from the provider proves nothing. Only Justonce knows whether the order is paid.
-   */
   Reply order(Request request) {
     JsonObject order = justonce.get("/orders/" + request.id());
-    String id = order.getString("id");
-    int parcels = shipping.parcelsOf(id);
-    long refundedMinor = Jsons.number(order, "refundedMinor");
-    String state;
-    if (order.getString("status").equals("PAID")) {
-      state =
-          "<p>Thank you, your order is paid. Parcels shipped: %d.</p>".formatted(parcels)
-              + (refundedMinor > 0
-                  ? "<p>Refunded: %s.</p>".formatted(money(refundedMinor, "EUR"))
-                  : "");
-    } else if (!isUnpaid(order)) {
-      state = "<p>This order was cancelled, or has expired.</p>";
-    } else if (request.query().equals("paid")) {
-      state = "<p>We are waiting for the provider to confirm your payment.</p>";
-    } else {
-      state =
-          "<p>Your order is not paid yet.</p><form method=\"post\" action=\"/orders/%s/payment\"><button class=\"primary\">Pay again</button></form>"
-              .formatted(id);
-    }
-    boolean awaitsParcel = request.query().equals("paid") && parcels == 0;
     return page(
-        "Order " + order.getString("reference", id),
+        200,
+        "Order " + order.getString("reference", request.id()),
         """
-        <p class="amount">%s</p>%s<p><a href="%s/admin/order.xhtml?id=%s">See this order in Justonce's console</a></p>%s"""
+        <p class="amount">%s</p>%s
+        <p><a href="%s/admin/order.xhtml?id=%s">See this order in Justonce's console</a></p>"""
             .formatted(
-                money(Jsons.number(order, "totalMinor"), "EUR"),
-                state,
+                euros(order, "totalMinor"),
+                state(order, request.query().equals("paid")),
                 justonce.address(),
-                id,
-                awaitsParcel ? "<script>setTimeout(() => location.reload(), 1000)</script>" : ""));
+                order.getString("id")));
+  }
+
+  /** A customer's return proves nothing. Only Justonce knows whether the order is paid. */
+  private String state(JsonObject order, boolean isBackFromPaying) {
+    String id = order.getString("id");
+    if (order.getString("status").equals("PAID")) {
+      int parcels = shipping.parcelsOf(id);
+      return "<p>Thank you, your order is paid. Parcels shipped: %d.</p>".formatted(parcels)
+          + "<p>Refunded: %s. Disputed: %s.</p>"
+              .formatted(euros(order, "refundedMinor"), euros(order, "disputedMinor"))
+          + (parcels == 0 ? RELOAD : "");
+    }
+    if (!isUnpaid(order)) {
+      return "<p>This order was cancelled, or has expired.</p>";
+    }
+    if (isBackFromPaying) {
+      return "<p>We are waiting for the provider to confirm your payment.</p>" + RELOAD;
+    }
+    return """
+        <p>Your order is not paid yet.</p>
+        <form method="post" action="/orders/%s/payment"><button class="primary">Pay again</button></form>"""
+        .formatted(id);
+  }
+
+  private static String euros(JsonObject parent, String field) {
+    return Html.money(Jsons.number(parent, field), "EUR");
   }
 
   static boolean isUnpaid(JsonObject order) {
     return order.getString("status").equals("INVENTORY_RESERVED");
   }
 
-  private static Reply page(String title, String content) {
+  static Reply error(int status, String message) {
+    return page(status, "Sorry", "<p>" + escape(message) + "</p>");
+  }
+
+  private static Reply page(int status, String title, String content) {
     return Reply.html(
+        status,
         Html.page("#6b3a1e", "<b>Example Roasters</b> <a href=\"/\">New cart</a>", title, content));
   }
 }

@@ -28,6 +28,7 @@ public record Shop(Justonce justonce, String provider, URI address, List<String>
     server.on("GET /orders/{id}", pages::order);
     server.on("POST /orders/{id}/payment", request -> pay(request.id()));
     server.on("POST /webhook", shipping::receive);
+    server.showErrorsWith(Pages::error);
     server.start();
   }
 
@@ -40,17 +41,34 @@ public record Shop(Justonce justonce, String provider, URI address, List<String>
     if (lines.isEmpty()) {
       throw new HttpError(400, "Your cart is empty. Go back, and choose a product.");
     }
-    // The query has the cart's random id. So a double click or a reload sends the same key, and
-    // gets
-    // the same order. Justonce forgets the key after a day, but it never forgets the reference.
-    String key =
-        UUID.nameUUIDFromBytes((request.query() + request.body()).getBytes(UTF_8)).toString();
+    // The query has the cart's random id. A double click or a reload sends the same cart with the
+    // same content, so it has the same idempotency key, and gets the same order.
+    String reference = "W-" + hash(request.query()).substring(24);
+    String key = hash(request.query() + request.body());
+    cancelEarlierVersions(reference, key);
     JsonObjectBuilder order =
         Jsons.object()
-            .add("reference", "W-" + key.substring(24))
+            .add("reference", reference)
             .add("currency", "EUR")
-            .add("lines", Jsons.array(lines));
+            .add("lines", Jsons.array(lines))
+            .add("metadata", Jsons.object().add("checkout", key));
     return pay(justonce.send("POST", "/orders", order, key).getString("id"));
+  }
+
+  /** A customer who goes back and changes the cart must not be able to pay both orders. */
+  private void cancelEarlierVersions(String reference, String key) {
+    for (JsonObject order :
+        Jsons.objects(justonce.get("/orders?reference=" + reference), "items")) {
+      if (Pages.isUnpaid(order)
+          && !order.getJsonObject("metadata").getString("checkout").equals(key)) {
+        String path = "/orders/" + order.getString("id") + "/cancellation";
+        justonce.send("POST", path, Jsons.object(), JustonceClient.newKey());
+      }
+    }
+  }
+
+  private static String hash(String text) {
+    return UUID.nameUUIDFromBytes(text.getBytes(UTF_8)).toString();
   }
 
   private static JsonObject line(Map.Entry<String, String> field) {
@@ -69,8 +87,7 @@ public record Shop(Justonce justonce, String provider, URI address, List<String>
             .add("provider", provider)
             .add("returnUrl", address + path + "?paid")
             .add("cancelUrl", address + path);
-    // A new key is right here. Justonce returns the order's open payment, or a new one after a
-    // decline.
+    // A new key is safe: Justonce returns the open payment, or opens a new one after a decline.
     JsonObject page =
         justonce.send("POST", path + "/payment-requests", payment, JustonceClient.newKey());
     return Reply.redirect(page.getString("paymentUrl"), "Pay at the provider.");

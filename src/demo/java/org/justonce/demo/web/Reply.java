@@ -17,8 +17,8 @@ public record Reply(int status, Map<String, String> headers, String body) {
     return new Reply(status, Map.of(TYPE, "application/json"), json.build().toString());
   }
 
-  public static Reply html(String page) {
-    return new Reply(200, Map.of(TYPE, "text/html; charset=utf-8"), page);
+  public static Reply html(int status, String page) {
+    return new Reply(status, Map.of(TYPE, "text/html; charset=utf-8"), page);
   }
 
   /** Sends a browser on to the location. A script that does not follow gets the text. */

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -30,6 +32,7 @@ public final class WebServer implements AutoCloseable {
   private final List<Route> routes = new ArrayList<>();
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final HttpServer server;
+  private BiFunction<Integer, String, Reply> errorReply = Reply::text;
 
   /**
    * Takes the port, or any free one for 0. Requests wait until {@link #start} is called.
@@ -37,7 +40,9 @@ public final class WebServer implements AutoCloseable {
    * @throws java.net.BindException if the port is taken
    */
   public WebServer(int port) throws IOException {
-    server = HttpServer.create(new InetSocketAddress("127.0.0.1", port), 0);
+    server =
+        HttpServer.create(
+            new InetSocketAddress(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}), port), 0);
     server.setExecutor(threads);
     server.createContext("/", this::respond);
   }
@@ -49,6 +54,11 @@ public final class WebServer implements AutoCloseable {
   /** Adds a route, such as {@code GET /orders/{id}}. */
   public void on(String methodAndPath, Handler handler) {
     routes.add(new Route(Pattern.compile(methodAndPath.replace("{id}", "([^/]+)")), handler));
+  }
+
+  /** Replaces the plain text with which an error's status and message are sent. */
+  public void showErrorsWith(BiFunction<Integer, String, Reply> errorPage) {
+    errorReply = errorPage;
   }
 
   public void start() {
@@ -81,11 +91,11 @@ public final class WebServer implements AutoCloseable {
           return route.handler().handle(request);
         }
       }
-      return Reply.text(404, "There is nothing at " + methodAndPath + ".");
+      return errorReply.apply(404, "There is nothing at " + methodAndPath + ".");
     } catch (HttpError e) {
-      return Reply.text(e.status(), e.getMessage());
+      return errorReply.apply(e.status(), e.getMessage());
     } catch (IOException | RuntimeException e) {
-      return Reply.text(500, methodAndPath + " has failed: " + e);
+      return errorReply.apply(500, methodAndPath + " has failed: " + e);
     }
   }
 

@@ -54,19 +54,18 @@ class DocumentedCommandsIT {
   private static final String VARIABLES_PAGE = "shop/api.md";
 
   @AutoClose private final AppServer server;
-  @AutoClose private final TestProvider provider;
 
   DocumentedCommandsIT(TestBed bed) throws IOException {
     int providerPort = Ports.free();
     server =
         bed.start(
             ServerSetup.derby("documented", TestArchive.product()).withDemoProvider(providerPort));
-    provider =
+    bed.keep(
         new TestProvider(
             providerPort,
             server.uri("/"),
             TestProvider.DEVELOPMENT_SECRET,
-            Files.createTempDirectory(ServerFolder.ofTests(), "test-provider"));
+            Files.createTempDirectory(ServerFolder.ofTests(), "test-provider")));
   }
 
   static List<Path> pagesWithCommands() throws IOException {

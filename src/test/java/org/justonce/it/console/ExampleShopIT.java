@@ -14,6 +14,9 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -37,12 +40,13 @@ class ExampleShopIT {
   private static final HttpClient HTTP = HttpClient.newHttpClient();
 
   private final URI shop = URI.create("http://127.0.0.1:" + Ports.free() + "/");
-  private final Instant startedAt = Instant.now().minusSeconds(60);
+  private final Path dataFolder;
   private final Site app;
   private final Map<String, String> environment;
   private Sandbox sandbox;
 
   ExampleShopIT(TestBed bed, @TempDir Path dataFolder) {
+    this.dataFolder = dataFolder;
     app = bed.onPostgres();
     environment =
         Map.of(
@@ -127,7 +131,7 @@ class ExampleShopIT {
       browser.assertAccessibleAndResponsive("shop-order");
       String orderPage = browser.url();
 
-      resendEventsUntilTheShopRecognizesOne();
+      resendTheEventOf(URI.create(orderPage));
       browser.reload();
       assertThat(browser.text()).contains(reference, "Parcels shipped: 1.");
       assertThat(grinders().getInt("available")).isEqualTo(availableBefore - 2);
@@ -151,12 +155,19 @@ class ExampleShopIT {
     }
   }
 
-  private void resendEventsUntilTheShopRecognizesOne() {
+  /** Has Justonce send the order's event again, and waits until the shop has responded to it. */
+  private void resendTheEventOf(URI orderPage) {
+    String orderId = Path.of(orderPage.getPath()).getFileName().toString();
+    String[] eventIds = dataFolder.resolve("example-shop").resolve(orderId).toFile().list();
+    assertThat(eventIds).hasSize(1);
     String endpoint = endpoint();
+    // A resend has no effect while Justonce still waits for the response to the first delivery.
     await()
         .until(
             () -> {
-              app.acme().post(endpoint + "/resends", "{\"from\":\"" + startedAt + "\"}").send();
+              app.acme()
+                  .post(endpoint + "/resends", "{\"eventId\":\"" + eventIds[0] + "\"}")
+                  .send();
               return app.acme()
                   .get(endpoint + "/attempts")
                   .send()
@@ -166,9 +177,40 @@ class ExampleShopIT {
   }
 
   @Test
+  void concurrentCheckoutsOfOneCartLeadToOnePaymentPage() {
+    URI checkout = shop.resolve("/checkout?cart=" + UUID.randomUUID());
+    List<CompletableFuture<Answer>> clicks =
+        Stream.generate(
+                () ->
+                    new Call(
+                            HTTP,
+                            checkout,
+                            "POST",
+                            HttpRequest.BodyPublishers.ofString("hand-grinder=1"))
+                        .sendAsync())
+            .limit(4)
+            .toList();
+
+    assertThat(clicks.stream().map(click -> locationOf(click.join())).distinct()).hasSize(1);
+  }
+
+  @Test
+  void aChangedCartReplacesItsOrderSoThatOnlyOneCanBePaid() {
+    URI checkout = shop.resolve("/checkout?cart=" + UUID.randomUUID());
+    int availableBefore = grinders().getInt("available");
+
+    URI firstPaymentPage = locationOf(post(checkout, "hand-grinder=1"));
+    URI secondPaymentPage = locationOf(post(checkout, "hand-grinder=3"));
+
+    assertThat(page(secondPaymentPage)).contains("267.00 EUR");
+    assertThat(grinders().getInt("available")).isEqualTo(availableBefore - 3);
+    await().until(() -> page(firstPaymentPage).contains("The payment was cancelled."));
+  }
+
+  @Test
   void aPaymentThatBeganBeforeARestartOfTheShopIsShipped() {
     URI paymentPage =
-        locationOf(post(shop.resolve("/checkout?cart=" + shop.getPort()), "hand-grinder=1"));
+        locationOf(post(shop.resolve("/checkout?cart=" + UUID.randomUUID()), "hand-grinder=1"));
 
     sandbox.close();
     start();
@@ -200,7 +242,7 @@ class ExampleShopIT {
 
   @Test
   void anEmptyCartOrASoldOutProductGetsAClearError() {
-    URI checkout = shop.resolve("/checkout?cart=" + shop.getPort());
+    URI checkout = shop.resolve("/checkout?cart=" + UUID.randomUUID());
 
     assertThat(post(checkout, "hand-grinder=0").assertStatus(400).text()).contains("empty");
     assertThat(post(checkout, "hand-grinder=999999").assertStatus(409).text())
