@@ -53,8 +53,7 @@ record Shipping(String secret, Path folder) {
     }
     try {
       // An event can arrive twice, with the same id. A real shop stores the id under a unique
-      // index,
-      // in the transaction that creates the shipment.
+      // index, in the transaction that creates the shipment.
       Path parcels = Files.createDirectories(folder.resolve(order.getString("orderId")));
       Files.createFile(parcels.resolve(event.getString("id")));
       return Reply.text(200, "Shipped.");

@@ -44,27 +44,35 @@ public record Shop(Justonce justonce, String provider, URI address, List<String>
     // The query has the cart's random id. A double click or a reload sends the same cart with the
     // same content, so it has the same idempotency key, and gets the same order.
     String reference = "W-" + hash(request.query()).substring(24);
-    String key = hash(request.query() + request.body());
-    cancelEarlierVersions(reference, key);
+    String content = hash(request.body());
+    String key = reference + "-" + cancelEarlierOrders(reference, content) + "-" + content;
     JsonObjectBuilder order =
         Jsons.object()
             .add("reference", reference)
             .add("currency", "EUR")
             .add("lines", Jsons.array(lines))
-            .add("metadata", Jsons.object().add("checkout", key));
+            .add("metadata", Jsons.object().add("content", content));
     return pay(justonce.send("POST", "/orders", order, key).getString("id"));
   }
 
-  /** A customer who goes back and changes the cart must not be able to pay both orders. */
-  private void cancelEarlierVersions(String reference, String key) {
+  /**
+   * A customer who goes back and changes the cart must not be able to pay both orders. Returns how
+   * many of the cart's orders have ended unpaid, because the next one needs a key of its own.
+   */
+  private int cancelEarlierOrders(String reference, String content) {
+    int endedOrders = 0;
     for (JsonObject order :
         Jsons.objects(justonce.get("/orders?reference=" + reference), "items")) {
       if (Pages.isUnpaid(order)
-          && !order.getJsonObject("metadata").getString("checkout").equals(key)) {
+          && !order.getJsonObject("metadata").getString("content").equals(content)) {
         String path = "/orders/" + order.getString("id") + "/cancellation";
         justonce.send("POST", path, Jsons.object(), JustonceClient.newKey());
+        endedOrders++;
+      } else if (List.of("CANCELLED", "EXPIRED").contains(order.getString("status"))) {
+        endedOrders++;
       }
     }
+    return endedOrders;
   }
 
   private static String hash(String text) {

@@ -208,6 +208,21 @@ class ExampleShopIT {
   }
 
   @Test
+  void aCartThatIsChangedBackCanBePaid() {
+    URI checkout = shop.resolve("/checkout?cart=" + UUID.randomUUID());
+    int availableBefore = grinders().getInt("available");
+    URI firstPaymentPage = locationOf(post(checkout, "hand-grinder=1"));
+    locationOf(post(checkout, "hand-grinder=3"));
+
+    URI lastPaymentPage = locationOf(post(checkout, "hand-grinder=1"));
+
+    assertThat(lastPaymentPage).isNotEqualTo(firstPaymentPage);
+    assertThat(page(lastPaymentPage)).contains("89.00 EUR", "Choose how this payment ends.");
+    assertThat(locationOf(post(checkout, "hand-grinder=1"))).isEqualTo(lastPaymentPage);
+    assertThat(grinders().getInt("available")).isEqualTo(availableBefore - 1);
+  }
+
+  @Test
   void aPaymentThatBeganBeforeARestartOfTheShopIsShipped() {
     URI paymentPage =
         locationOf(post(shop.resolve("/checkout?cart=" + UUID.randomUUID()), "hand-grinder=1"));
