@@ -201,6 +201,17 @@ class TestProviderTest {
   }
 
   @Test
+  void aDisputeOfAPartBlocksRefundsOfTheRestUntilItIsDecided() {
+    String id = paid();
+
+    provider.submit(id, "action=dispute&amountMinor=400");
+    assertThat(refund(id, "refund-1", 600).getString("status")).isEqualTo("failed");
+    provider.submit(id, "action=lose");
+
+    assertThat(refund(id, "refund-2", 600).getString("status")).isEqualTo("done");
+  }
+
+  @Test
   void paymentsAndRefundsAreMadeOnceForEachKeyAlsoAcrossARestart() {
     String id = paid();
     JsonObject first = refund(id, "refund-1", 600);
