@@ -14,6 +14,7 @@ public final class Html {
       main { max-width: 40rem; margin: 2rem auto; padding: 0 1rem; overflow-wrap: anywhere; }
       h2 { font-size: 1.15rem; margin-top: 2rem; }
       table { width: 100%; border-collapse: collapse; margin: 1rem 0; }
+      th { overflow-wrap: normal; }
       th, td { text-align: left; vertical-align: baseline; padding: .5rem .5rem .5rem 0; border-bottom: 1px solid #8884; }
       fieldset { border: 1px solid #8886; border-radius: .4rem; margin: 1rem 0; }
       fieldset label { display: block; padding: .15rem 0; }
