@@ -34,6 +34,9 @@ public class ConsoleFilter extends HttpFilter {
 
   private static final Log LOG = Log.of(ConsoleFilter.class);
 
+  private static final String MOJARRA_LOGGER =
+      "jakarta.enterprise.resource.webcontainer.faces.application";
+
   /** The field that makes a request a form of Faces, by whatever method it comes. */
   private static final String VIEW = "jakarta.faces.ViewState";
 
@@ -51,11 +54,12 @@ public class ConsoleFilter extends HttpFilter {
   @Inject private transient ConcernCache concerns;
   @Inject private transient UnprotectedCalls unprotected;
 
-  /** Faces would log a stack trace for each browser that does not read a script to its end. */
+  /** Faces would log a warning for each browser that does not read a script to its end. */
   @Override
   public void init() {
     Log.leaveOut("org.apache.myfaces.application.ResourceHandlerImpl", IOException.class);
-    Log.leaveOut("jakarta.enterprise.resource.webcontainer.faces.application", IOException.class);
+    Log.leaveOut(MOJARRA_LOGGER, IOException.class);
+    Log.condense(MOJARRA_LOGGER);
   }
 
   @Override

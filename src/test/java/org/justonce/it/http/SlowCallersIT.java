@@ -212,9 +212,7 @@ class SlowCallersIT {
     gatherUntilTheExcessIsDropped(
         get("/jakarta.faces.resource/components.js.xhtml?ln=primefaces", "").repeat(20));
     assertOthersAreServed();
-    // Mojarra, the Faces of WildFly, logs a line for each script that broke off.
-    int allowed = ServerKind.ofThisRun() == ServerKind.WILDFLY ? 2 * CROWD : 10;
-    assertThat(site.server().complaints()).hasSizeLessThan(complaintsBefore.size() + allowed);
+    assertThat(site.server().complaints()).hasSizeLessThan(complaintsBefore.size() + 10);
   }
 
   @Test
