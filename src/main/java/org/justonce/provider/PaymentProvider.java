@@ -130,8 +130,8 @@ public final class PaymentProvider {
   /**
    * The recoveries that may have lost a request whose key the provider has forgotten by now.
    *
-   * @param knownSince when the database first knew of the request, or of its hold. It may be a
-   *     repetition of a lost one if that was within one key lifetime after the recovery
+   * @param knownSince when the database first knew of the request, or of its hold or payment. It
+   *     may be a repetition of a lost one if that was within one key lifetime after the recovery
    */
   public List<Recovery> lossesBeyondKeyLifetime(Instant knownSince, Recoveries recoveries) {
     return recoveries.noticedAfter(knownSince.minus(settings.keyLifetime())).stream()

@@ -55,8 +55,9 @@ public record Recovery(
           "A lost order that has a reference, and was placed by release 1.2.0 or later, is no new"
               + " order when it is placed again: it gets its old id, events and payments.",
           "Repeat the corrections and splits of this period too, once their payments are booked.",
-          "At a provider without lookups, wait for the end of any capture that is pending there."
-              + " Captures of its older holds may wait until this recovery is checked.",
+          "At a provider without lookups, wait for the end of any capture or refund that is"
+              + " pending there. Captures and refunds of its older payments may wait until this"
+              + " recovery is checked.",
           IF_A_COPY);
 
   public enum Cause {

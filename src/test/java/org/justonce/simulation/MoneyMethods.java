@@ -41,6 +41,7 @@ final class MoneyMethods {
           "PaymentStore.splitInto",
           "RefundOutcomeService.mayDuplicateLostRefund",
           "RefundOutcomeService.findPending",
+          "RefundOutcomeService.paymentRecordedAt",
           "RefundService.find",
           "RefundService.list",
           "RefundService.ofOrder",

@@ -210,13 +210,27 @@ final class Simulation {
       state.shop.advanceTime(1, Duration.ofSeconds(seconds));
       return;
     }
-    List<String> unsentRefunds = new ArrayList<>(refundsToSend());
     providerCalls.suspendFaults(true);
+    if (!refundsToSend().isEmpty()) {
+      checkRecoveries();
+    }
+    List<String> unsentRefunds = new ArrayList<>(refundsToSend());
     state.shop.advanceTime(1, Duration.ofSeconds(seconds));
     providerCalls.suspendFaults(false);
     remainingWaits.replaceAll((ref, waits) -> waits - 1);
     unsentRefunds.retainAll(refundsToSend());
     assertThat(unsentRefunds).as("delay: refunds that are still not sent").isEmpty();
+  }
+
+  /** An operator does what the manual asks for providers without lookups, so that refunds go on. */
+  private void checkRecoveries() {
+    if (state.queryStrings("SELECT id FROM recovery WHERE checked_at IS NULL").isEmpty()) {
+      return;
+    }
+    state.log("an operator has the webhooks resent, and marks the recoveries as checked");
+    state.shop.genericAccounts.values().forEach(GenericAccount::completePendingCaptures);
+    webhooks.resendGenericEvents();
+    state.shop.clock.database.execute("UPDATE recovery SET checked_at = noticed_at");
   }
 
   /** Excludes Stripe, which replays a failure for as long as it remembers the key. */

@@ -178,6 +178,18 @@ public class RefundOutcomeService {
         .anyMatch(refund::mayDuplicate);
   }
 
+  /** When the payment behind this refund was first recorded. Transaction: a new one. */
+  @Transactional(Transactional.TxType.REQUIRES_NEW)
+  public Instant paymentRecordedAt(RefundRequest request) {
+    database.connect();
+    return database
+        .read(
+            "SELECT recorded_at FROM payment WHERE id = ?",
+            row -> StoredInstant.of(row.getTimestamp(1)),
+            receiptOf(refunds.find(request.id()).orElseThrow()).id())
+        .get(0);
+  }
+
   /** Leaves the refund to an operator, who asks the provider. Transaction: a new one. */
   public void leaveToOperator(String id) {
     refunds.leaveToOperator(id);

@@ -15,6 +15,7 @@ import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.ProviderOutcome;
 import org.justonce.provider.ProviderRefund;
 import org.justonce.recovery.Recoveries;
+import org.justonce.recovery.Recovery;
 
 /**
  * Makes one attempt to send a refund. Its idempotency key never changes, because a failed call may
@@ -90,6 +91,11 @@ class RefundSender {
     if (refundsAtProvider instanceof ProviderOutcome.Unknown) {
       return refundsAtProvider;
     }
+    if (awaitsCheckOfRecovery(provider, refund)) {
+      return new ProviderOutcome.Unknown<>(
+          ProviderOutcome.Cause.ITEM_FAILURE,
+          "may have a refund that a restore has lost, and may have forgotten the key. It is sent once the recovery is checked");
+    }
     if (refund.keyNumber() > 0) {
       // An older release used other keys for this refund, so this key cannot prevent a duplicate.
       return new ProviderOutcome.Unknown<>(
@@ -112,7 +118,7 @@ class RefundSender {
 
   /**
    * Whether a restore may have lost a request under this refund's key, which the provider has
-   * forgotten since. A prompt first attempt is always made, since its caller has chosen that time.
+   * forgotten since. A prompt first attempt is left to {@link #awaitsCheckOfRecovery}.
    */
   private boolean mayRepeatForgottenRefund(PaymentProvider provider, RefundRequest refund) {
     boolean isPromptFirstAttempt =
@@ -121,6 +127,19 @@ class RefundSender {
     return !provider.listsRefunds()
         && !isPromptFirstAttempt
         && !provider.lossesBeyondKeyLifetime(refund.requestedAt(), recoveries).isEmpty();
+  }
+
+  /**
+   * Without a lookup, only its webhook shows a refund that a restore has lost. An operator has the
+   * webhooks resent before marking the recovery as checked.
+   */
+  private boolean awaitsCheckOfRecovery(PaymentProvider provider, RefundRequest refund) {
+    return !provider.listsRefunds()
+        && refund.firstSentAt() == null
+        && provider
+            .lossesBeyondKeyLifetime(refundOutcomes.paymentRecordedAt(refund), recoveries)
+            .stream()
+            .anyMatch(Recovery::isUnchecked);
   }
 
   /** Fails a rejected refund, unless an earlier request has meanwhile succeeded. */

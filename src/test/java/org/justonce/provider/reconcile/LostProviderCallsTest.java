@@ -51,7 +51,7 @@ class LostProviderCallsTest extends LostOrderFixture {
     shop.advanceTime(2, HOUR);
     assertThat(account.captureKeys).isEmpty();
 
-    shop.clock.database.execute("UPDATE recovery SET checked_at = noticed_at");
+    markRecoveryAsChecked();
     shop.advanceTime(2, HOUR);
     assertPaidOnce(order);
   }
@@ -73,5 +73,60 @@ class LostProviderCallsTest extends LostOrderFixture {
     shop.advanceTime(5, HOUR);
 
     assertThat(account.refunds).hasSize(1);
+  }
+
+  @Test
+  void aLostRefundThatIsRequestedAgainAfterItsKeyHasExpiredIsPaidOnce() {
+    String order = place();
+    pay(order);
+    shop.backUpDatabase();
+    shop.refund(order, 500L, "return-1", null);
+    shop.advanceTime(3, HOUR);
+    shop.deliverWebhooks();
+    shop.restoreDatabase();
+    shop.advanceTime(1, Duration.ofDays(2));
+
+    shop.refund(order, 500L, "return-1", null);
+    shop.advanceTime(2, HOUR);
+    resendWebhooks();
+    markRecoveryAsChecked();
+    shop.advanceTime(2, HOUR);
+
+    assertThat(account.refunds).hasSize(1);
+    assertThat(shop.services.orderJson(order).getInt("refundedMinor")).isEqualTo(500);
+  }
+
+  @Test
+  void aLateRefundOfAnOlderPaymentWaitsUntilTheRecoveryIsChecked() {
+    String order = place();
+    pay(order);
+    shop.backUpDatabase();
+    shop.restoreDatabase();
+    shop.advanceTime(1, Duration.ofDays(2));
+
+    shop.refund(order, 500L, "return-1", null);
+    shop.advanceTime(2, HOUR);
+    assertThat(account.refunds).isEmpty();
+
+    markRecoveryAsChecked();
+    shop.advanceTime(2, HOUR);
+    assertThat(account.refunds).hasSize(1);
+  }
+
+  @Test
+  void aRefundOfALaterPaymentDoesNotWaitForTheCheckOfTheRecovery() {
+    shop.restoreDatabase();
+    shop.advanceTime(1, Duration.ofDays(2));
+    String order = place();
+    pay(order);
+
+    shop.refund(order, 500L, "return-1", null);
+    shop.advanceTime(1, Duration.ofMinutes(1));
+
+    assertThat(account.refunds).hasSize(1);
+  }
+
+  private void markRecoveryAsChecked() {
+    shop.clock.database.execute("UPDATE recovery SET checked_at = noticed_at");
   }
 }
