@@ -184,6 +184,8 @@ public final class TcpProxy implements AutoCloseable {
   private void copy(Socket from, Socket to) throws IOException {
     try (from;
         to) {
+      // Otherwise the second segment of a response waits 40 ms for the delayed acknowledgement.
+      to.setTcpNoDelay(true);
       InputStream in = from.getInputStream();
       OutputStream out = to.getOutputStream();
       byte[] bytes = new byte[BUFFER];
