@@ -25,6 +25,12 @@ final class BenchmarkTarget {
     shop.awaitEvents();
   }
 
+  /** Gives the shop unpaid orders, after which {@link #verifyStoredOrders} no longer applies. */
+  BenchmarkTarget withUnpaidOrders(int count) {
+    shop.addUnpaid(count);
+    return this;
+  }
+
   void warmUpPayments() {
     ServerJvm.untilCompiled(system.server(), () -> measurePayments().requests());
   }

@@ -9,11 +9,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.justonce.it.rig.PostgresDatabase;
-import org.justonce.it.rig.Rows;
+import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TcpProxy;
 import org.justonce.it.rig.TestArchive;
@@ -38,18 +39,15 @@ class BuildComparisonSpeed {
       System.out.printf("%n%s", Laboratory.describe(database.rows()));
       try (TcpProxy latencyProxy = TcpProxy.to(database.port())) {
         List<Integer> ports = List.of(latencyProxy.port(), database.port());
-        List<Site> systems =
-            List.of(
-                testbed.startAsShipped(database.viaPort(ports), TestArchive.product()),
-                testbed.startAsShipped(
-                    testbed.createDatabase("earlier").viaPort(ports),
-                    settings.before().orElseThrow()));
+        List<Site> systems = startBoth(testbed, database, ports, UnaryOperator.identity());
         List<BenchmarkTarget> builds =
             systems.stream().map(system -> new BenchmarkTarget(system, settings)).toList();
+        builds.forEach(BenchmarkTarget::warmUpPayments);
         builds.forEach(build -> build.warmUp(Kind.FIRST, Kind.REPLAY, Kind.READ, Kind.PAID));
 
         latencyProxy.delay(Duration.ofMillis(1).dividedBy(2));
         compare("1 ms to the database", builds, Kind.FIRST, Kind.HOT);
+        comparePayments("1 ms to the database", builds);
         latencyProxy.cut();
         systems.forEach(this::awaitNewConnections);
         compare(
@@ -63,14 +61,7 @@ class BuildComparisonSpeed {
         builds.forEach(BenchmarkTarget::verifyStoredOrders);
         builds.forEach(build -> build.measure(Kind.BASKET));
         compare("database on loopback", builds, Kind.BASKET);
-        builds.forEach(BenchmarkTarget::warmUpPayments);
-        measureAndPrint(
-            "payment results by JMS",
-            settings.rounds(),
-            "now",
-            builds.get(0)::measurePayments,
-            "before",
-            builds.get(1)::measurePayments);
+        comparePayments("database on loopback", builds);
         for (Site system : systems) {
           System.out.println(
               Files.readAllLines(Path.of("/proc/" + system.server().pid() + "/status")).stream()
@@ -85,11 +76,11 @@ class BuildComparisonSpeed {
                 .rows()
                 .run(
                     "SELECT relname || ' ' || pg_total_relation_size(relid) / (SELECT COUNT(*) FROM customer_order) FROM pg_stat_user_tables ORDER BY pg_total_relation_size(relid) DESC LIMIT 5"));
+        compareProductLists(systems);
         systems.get(1).server().stop();
         System.out.printf(
             "%n== floods ==%n%s",
             new NoisyNeighbourBenchmark(systems.get(0)).runAndReport(settings));
-        measureProductReads(builds.get(0), database.rows());
         systems.get(0).server().stop();
         measureAndPrint(
             "starts",
@@ -100,6 +91,49 @@ class BuildComparisonSpeed {
             () -> StartSpeed.again(systems.get(1).server()));
       }
     }
+  }
+
+  /** This build gets 16 JMS sessions and the pool for them, and the other keeps its defaults. */
+  @Test
+  void comparesMoreSessionsWithAnotherBuild() throws IOException {
+    Assumptions.assumeTrue(settings.before().isPresent(), "speed.before names no WAR");
+    try (Laboratory testbed = new Laboratory()) {
+      PostgresDatabase database = testbed.createDatabase("later");
+      try (TcpProxy latencyProxy = TcpProxy.to(database.port())) {
+        List<Site> systems =
+            startBoth(
+                testbed,
+                database,
+                List.of(latencyProxy.port(), database.port()),
+                setup ->
+                    setup
+                        .with("justonce.messages.sessions", "16")
+                        .with("justonce.db.pool.size", "60"));
+        List<BenchmarkTarget> builds =
+            systems.stream().map(system -> new BenchmarkTarget(system, settings)).toList();
+        builds.forEach(BenchmarkTarget::warmUpPayments);
+        latencyProxy.delay(Duration.ofMillis(1).dividedBy(2));
+        comparePayments("16 sessions, 1 ms to the database", builds);
+        latencyProxy.cut();
+        systems.forEach(this::awaitNewConnections);
+        builds.forEach(BenchmarkTarget::warmUpPayments);
+        comparePayments("16 sessions, database on loopback", builds);
+      }
+    }
+  }
+
+  /** Starts this build with the tuning, and then the other build without it. */
+  private List<Site> startBoth(
+      Laboratory testbed,
+      PostgresDatabase database,
+      List<Integer> ports,
+      UnaryOperator<ServerSetup> tuning) {
+    return List.of(
+        testbed.startAsShipped(database.viaPort(ports), TestArchive.product(), tuning),
+        testbed.startAsShipped(
+            testbed.createDatabase("earlier").viaPort(ports),
+            settings.before().orElseThrow(),
+            UnaryOperator.identity()));
   }
 
   private void awaitNewConnections(Site system) {
@@ -125,26 +159,32 @@ class BuildComparisonSpeed {
     }
   }
 
-  private void measureProductReads(BenchmarkTarget build, Rows tables) {
+  private void comparePayments(String condition, List<BenchmarkTarget> builds) {
     measureAndPrint(
-        "reading a product beside unpaid orders",
+        "payment results by JMS, " + condition,
         settings.rounds(),
-        "2,000",
-        () -> readProductWithUnpaidOrders(2_000, build, tables),
-        "20,000",
-        () -> readProductWithUnpaidOrders(20_000, build, tables));
+        "now",
+        builds.get(0)::measurePayments,
+        "before",
+        builds.get(1)::measurePayments);
   }
 
-  private static Slice readProductWithUnpaidOrders(int count, BenchmarkTarget build, Rows tables) {
-    String boundaryId = "(SELECT id FROM customer_order ORDER BY id OFFSET " + count + " LIMIT 1)";
-    tables.run(
-        "UPDATE customer_order SET status = 'EXPIRED' WHERE status <> 'EXPIRED' AND id >= "
-            + boundaryId);
-    tables.run(
-        "UPDATE customer_order SET status = 'INVENTORY_RESERVED' WHERE status = 'EXPIRED' AND id < "
-            + boundaryId);
-    tables.run("VACUUM ANALYZE customer_order, order_line");
-    return build.measure(Kind.PRODUCT);
+  private void compareProductLists(List<Site> systems) {
+    List<BenchmarkTarget> busyShops =
+        systems.stream()
+            .map(system -> new BenchmarkTarget(system, settings).withUnpaidOrders(150_000))
+            .toList();
+    BenchmarkTarget quietShop =
+        new BenchmarkTarget(systems.get(0), settings).withUnpaidOrders(2_000);
+    busyShops.forEach(shop -> shop.warmUp(Kind.PRODUCTS));
+    compare("150,000 unpaid orders", busyShops, Kind.PRODUCTS);
+    measureAndPrint(
+        "PRODUCTS of this build, by their unpaid orders",
+        settings.rounds(),
+        "150,000",
+        () -> busyShops.get(0).measure(Kind.PRODUCTS),
+        "2,000",
+        () -> quietShop.measure(Kind.PRODUCTS));
   }
 
   private static void measureAndPrint(
@@ -156,6 +196,10 @@ class BuildComparisonSpeed {
       Supplier<Slice> baseline) {
     Rounds results = Rounds.of(rounds, Map.of(name, candidate, baselineName, baseline));
     System.out.printf(
-        "%n== %s ==%n%s%s", title, results.table(), results.throughput(name, baselineName).line());
+        "%n== %s ==%n%s%s%s",
+        title,
+        results.table(),
+        results.throughput(name, baselineName).line(),
+        results.p99(name, baselineName).line());
   }
 }

@@ -48,10 +48,10 @@ final class Client {
         orders++;
         keys += 2;
       }
-      case PRODUCT -> {
-        HttpAnswer answer = connection.send(shop.product());
-        if (answer.status() != 200) {
-          throw new WrongAnswerException("not a product: " + answer);
+      case PRODUCTS -> {
+        HttpAnswer answer = connection.send(shop.products());
+        if (answer.status() != 200 || !answer.text().contains("\"reserved\"")) {
+          throw new WrongAnswerException("not a list of products: " + answer);
         }
       }
       case REPLAY -> {

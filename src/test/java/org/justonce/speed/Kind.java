@@ -12,8 +12,8 @@ enum Kind {
   BASKET,
   /** An order as {@link #FIRST}, then its payment: both count as one. */
   PAID,
-  /** A product is read. */
-  PRODUCT,
+  /** A page of the shop's products is read. */
+  PRODUCTS,
   /** With a key that has been answered: the record alone. */
   REPLAY,
   /** With a key that has been answered, and another order: refused. */

@@ -9,6 +9,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.justonce.it.rig.AppServer;
 import org.justonce.it.rig.BrokerProcess;
 import org.justonce.it.rig.ClassArchive;
@@ -63,8 +64,9 @@ final class Laboratory implements AutoCloseable {
   }
 
   /** The same with the memory that the jar gives it. */
-  Site startAsShipped(PostgresDatabase database, Path archive) {
-    ServerSetup setup = withStandAloneBroker(database, archive).with("malloc.arena.max", "2");
+  Site startAsShipped(PostgresDatabase database, Path archive, UnaryOperator<ServerSetup> tuning) {
+    ServerSetup setup =
+        tuning.apply(withStandAloneBroker(database, archive).with("malloc.arena.max", "2"));
     return new Site(start(setup, List.of("-Xmx1g")), database.rows());
   }
 

@@ -114,9 +114,9 @@ final class Shop {
     rows().run("VACUUM ANALYZE customer_order, order_line");
   }
 
-  /** The request that reads one of its products. */
-  byte[] product() {
-    return HttpConnection.get(orders.resolve("/api/v1/products/" + sku(1)), apiKey);
+  /** The request for the first page of its products. */
+  byte[] products() {
+    return get("/api/v1/products?search=" + tenant);
   }
 
   /** The request for more pieces than any first one, under a key. */
