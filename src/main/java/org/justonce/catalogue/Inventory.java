@@ -3,7 +3,6 @@ package org.justonce.catalogue;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -11,9 +10,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.justonce.platform.Database;
-import org.justonce.platform.SqlChange;
 
-/** Locks products and writes their stock. Rows are locked in SKU order to avoid deadlocks. */
+/** Reads and locks the products of orders. Rows are locked in SKU order to avoid deadlocks. */
 @ApplicationScoped
 public class Inventory {
 
@@ -28,23 +26,22 @@ public class Inventory {
   }
 
   /**
-   * Locks the products with these skus until the transaction ends; unknown skus are left out.
-   * Changes to the products are saved only through {@link #stockUpdates}.
+   * Locks the products with these skus until the transaction ends.
    *
    * <p>Transaction: mandatory. It waits for any transaction that has locked a product.
    *
    * @throws jakarta.persistence.PersistenceException on a lock timeout: 503 {@code busy}
    */
   @Transactional(Transactional.TxType.MANDATORY)
-  public Map<String, Product> lock(Collection<String> skus) {
-    SortedMap<String, Product> locked = new TreeMap<>();
-    for (String sku : new TreeSet<>(skus)) {
-      database.lock(Product.BY_SKU, sku).forEach(product -> locked.put(sku, product));
-    }
-    return locked;
+  public void lock(Collection<String> skus) {
+    new TreeSet<>(skus).forEach(sku -> database.lock(Product.BY_SKU, sku));
   }
 
-  /** As {@link #lock}, but a product without stock tracking is only read. */
+  /**
+   * As {@link #lock}, but a product without stock tracking is only read.
+   *
+   * @return copies of the products, without unknown skus
+   */
   @Transactional(Transactional.TxType.MANDATORY)
   public Map<String, Product> lockForSale(Collection<String> skus) {
     SortedMap<String, Product> found = new TreeMap<>();
@@ -66,22 +63,14 @@ public class Inventory {
         : unlocked;
   }
 
-  /**
-   * Returns an UPDATE for each locked product whose available quantity has changed. The caller runs
-   * the statements in the same transaction.
-   */
-  public List<SqlChange> stockUpdates(Collection<Product> products) {
-    List<SqlChange> changes = new ArrayList<>();
-    for (Product product : products) {
-      if (!product.isAsItsRow()) {
-        changes.add(stockUpdates(product));
-      }
+  /** Reads the products in one query, without a lock. Transaction: mandatory. */
+  public Map<String, Product> read(List<String> skus) {
+    SortedMap<String, Product> found = new TreeMap<>();
+    if (!skus.isEmpty()) {
+      database
+          .read(Product.bySkus(skus.size()), skus.toArray())
+          .forEach(product -> found.put(product.sku(), product));
     }
-    return changes;
-  }
-
-  private SqlChange stockUpdates(Product product) {
-    return SqlChange.of(
-        "UPDATE product SET available = ? WHERE sku = ?", product.available(), product.sku());
+    return found;
   }
 }

@@ -4,10 +4,11 @@ import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
-import jakarta.persistence.Transient;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.Collections;
+import org.justonce.platform.SqlChange;
 import org.justonce.platform.SqlQuery;
 import org.justonce.platform.StoredInstant;
 
@@ -20,13 +21,11 @@ import org.justonce.platform.StoredInstant;
 @Table(name = "product")
 public class Product {
 
+  private static final String SELECT =
+      "SELECT sku, currency, price_minor, available, name, moved, withdrawn_at, track_stock FROM product";
+
   /** Finds a copy of one by its sku, of which JPA knows nothing. */
-  static final SqlQuery<Product> BY_SKU =
-      new SqlQuery<>(
-          """
-          SELECT sku, currency, price_minor, available, name, moved, withdrawn_at, track_stock
-          FROM product WHERE sku = ?""",
-          Product::new);
+  static final SqlQuery<Product> BY_SKU = new SqlQuery<>(SELECT + " WHERE sku = ?", Product::new);
 
   /** The same, if its stock is tracked. */
   static final SqlQuery<Product> TRACKED_BY_SKU =
@@ -56,9 +55,6 @@ public class Product {
   @Column(name = "withdrawn_at")
   private Instant withdrawnAt;
 
-  /** Of a copy: how many pieces its row has. */
-  @Transient private int availableInRow;
-
   /** For JPA. */
   protected Product() {}
 
@@ -72,16 +68,16 @@ public class Product {
 
   private Product(ResultSet row) throws SQLException {
     this(row.getString(1), row.getString(2), row.getLong(3), row.getInt(4));
-    availableInRow = available;
     name = row.getString(5);
     moved = row.getLong(6);
     withdrawnAt = StoredInstant.of(row.getTimestamp(7));
     trackStock = row.getInt(8);
   }
 
-  /** Of a copy: whether its row has as many pieces as it. */
-  boolean isAsItsRow() {
-    return available == availableInRow;
+  /** Finds copies of products by this many SKUs. */
+  static SqlQuery<Product> bySkus(int count) {
+    String placeholders = String.join(", ", Collections.nCopies(count, "?"));
+    return new SqlQuery<>(SELECT + " WHERE sku IN (" + placeholders + ")", Product::new);
   }
 
   /** Whether so many pieces can be reserved. */
@@ -90,22 +86,31 @@ public class Product {
   }
 
   /**
-   * Takes pieces out of the stock; the caller holds the lock and has asked {@link #has}.
+   * The statement that reserves units of a tracked product, and locks its row. It violates the
+   * row's check constraint if there are too few units, or if the product is no longer sold as this
+   * copy says. A count of changed rows would not do: statements that were sent with it would still
+   * run.
    *
-   * @throws IllegalStateException when there are too few
+   * @param isUnpaid whether the units count as reserved; those of a free order are sold at once
    */
-  public void reserve(int quantity) {
-    if (!has(quantity)) {
-      throw new IllegalStateException("not so many pieces available");
-    }
-    if (tracksStock()) {
-      available -= quantity;
-    }
+  public SqlChange reservation(int quantity, boolean isUnpaid) {
+    return SqlChange.of(
+        """
+        UPDATE product SET available = CASE
+          WHEN price_minor = ? AND currency = ? AND track_stock = 1 AND withdrawn_at IS NULL
+          THEN available - ? ELSE -1 END, ordered = ordered + ?
+        WHERE sku = ?""",
+        priceMinor,
+        currency,
+        quantity,
+        isUnpaid ? quantity : 0,
+        sku);
   }
 
-  /** Puts reserved pieces back; the caller holds the lock. */
-  public void release(int quantity) {
-    available = Math.addExact(available, quantity);
+  /** The statement that makes reserved units available again, and locks the product's row. */
+  public static SqlChange release(String sku, int quantity) {
+    return SqlChange.of(
+        "UPDATE product SET available = available + ? WHERE sku = ?", quantity, sku);
   }
 
   /**

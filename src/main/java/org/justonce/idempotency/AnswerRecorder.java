@@ -126,9 +126,9 @@ public class AnswerRecorder implements ContainerResponseFilter, WriterIntercepto
   /** Records and commits. Returns what to send instead if that fails, or the key has a response. */
   private Optional<FinishedResponse> complete(ProtectedCall call, StoredAnswer answer) {
     try {
-      Optional<StoredAnswer> earlier = calls.complete(request, answer);
-      earlier.ifPresent(any -> call.removeOperationHeaders());
-      return earlier.map(stored -> FinishedResponse.replaying(stored, true));
+      Optional<FinishedResponse> other = calls.complete(request, answer);
+      other.ifPresent(any -> call.removeOperationHeaders());
+      return other;
     } catch (ProblemException e) {
       return Optional.of(failure(call, e));
     }

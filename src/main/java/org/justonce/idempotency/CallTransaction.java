@@ -126,11 +126,13 @@ class CallTransaction {
   /**
    * Records the answer and commits.
    *
+   * @param isOptimistic whether the operation expects that its postponed writes may be rejected
    * @return whether the claim still held the key; if not, everything is rolled back
+   * @throws OperationNotWrittenException if the writes of an optimistic operation are rejected
    * @throws ProblemException 503 {@code outcome-unknown}, {@code busy}, {@code
    *     idempotency-unavailable}, {@code store-unavailable}; 500 {@code internal-error}
    */
-  boolean complete(KeyClaim claim, StoredAnswer answer) {
+  boolean complete(KeyClaim claim, StoredAnswer answer, boolean isOptimistic) {
     try {
       if (!store.complete(claim, answer)) {
         rollBack();
@@ -143,7 +145,7 @@ class CallTransaction {
           CommonProblem.INTERNAL_ERROR,
           "The server is not set up to commit this operation safely. Its log says what to change.");
     } catch (OperationNotWrittenException e) {
-      throw operationFailed(e);
+      throw isOptimistic && database.violatesCheck(e) ? e : operationFailed(e);
     } catch (PersistenceException e) {
       LOG.warn("Cannot store an answer", e);
       throw switch (database.classify(e)) {

@@ -11,9 +11,9 @@ import org.justonce.platform.Log;
 import org.justonce.platform.Problem;
 
 /**
- * A response that the application must not change: a stored response replayed to a retry, or the
- * error of a failed commit. The application's response filters and writer interceptors still run,
- * to add headers that are not stored. Their changes to status, stored headers and body are undone.
+ * A response that the application must not change: a stored response, or the error of a failed
+ * commit. The application's response filters and writer interceptors still run, to add headers that
+ * are not stored. Their changes to status, stored headers and body are undone.
  *
  * @param verbatim false if version 1.1.0 or earlier stored the response, before the outer filters
  *     and interceptors ran. Their changes are then kept, unless they replace the entity
@@ -27,6 +27,13 @@ record FinishedResponse(
   static FinishedResponse replaying(StoredAnswer stored, boolean verbatim) {
     return new FinishedResponse(
         stored.status(), stored.replay().getHeaders(), stored.body(), verbatim);
+  }
+
+  /** The response of an operation's second attempt, which nobody has got yet. */
+  static FinishedResponse first(StoredAnswer stored) {
+    FinishedResponse response = replaying(stored, true);
+    response.headers.remove(StoredAnswer.REPLAYED);
+    return response;
   }
 
   static FinishedResponse of(Problem problem, String contextPath) {

@@ -15,6 +15,7 @@ import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.Outcomes;
 import org.justonce.platform.Pace;
 import org.justonce.platform.ProblemException;
+import org.justonce.platform.SecondAttempt;
 
 /**
  * The life of a protected call: claim, record and commit, end. What it holds on this node and in
@@ -38,6 +39,7 @@ class ProtectedCalls {
   @Inject private Pace pace;
   @Inject private EffectCheck effect;
   @Inject private FormerScope formerScope;
+  @Inject private SecondAttempts secondAttempts;
 
   /** Whether an answer with this status is the result of its request. */
   static boolean isStored(int status) {
@@ -51,7 +53,7 @@ class ProtectedCalls {
    */
   void begin(HttpServletRequest request, ProtectedOperation operation) {
     ProtectedRequest.of(request).call =
-        ProtectedCall.unkeyed(operation, takePermit(request, operation));
+        ProtectedCall.unkeyed(operation, takePermit(request, operation, LockedRows.of(request)));
     if (operation.hold() == Idempotent.Hold.LEASED) {
       EffectCheck.expect(request, OnFailure.UNKNOWN);
     }
@@ -68,7 +70,10 @@ class ProtectedCalls {
       HttpServletRequest request, ProtectedOperation operation, KeyClaim claim) {
     FairQueue.Permit permit = null;
     try {
-      permit = takePermit(request, operation);
+      // A replay locks no row.
+      permit =
+          takePermit(
+              request, operation, answered.mayHave(claim.id()) ? Set.of() : LockedRows.of(request));
     } finally {
       if (permit == null) {
         running.leave(claim);
@@ -86,13 +91,12 @@ class ProtectedCalls {
     }
   }
 
-  private FairQueue.Permit takePermit(HttpServletRequest request, ProtectedOperation operation) {
+  private FairQueue.Permit takePermit(
+      HttpServletRequest request, ProtectedOperation operation, Set<String> rows) {
     String tenant = Permits.tenantOf(request);
     rates.acquire(tenant, System.nanoTime());
     FairQueue.Permit permit =
-        permits
-            .take(operation.hold(), tenant, LockedRows.of(request))
-            .orElseThrow(() -> permits.rejection(request));
+        permits.take(operation.hold(), tenant, rows).orElseThrow(() -> permits.rejection(request));
     if (permit.isForBusiestTenant()) {
       pace.await();
     }
@@ -138,16 +142,16 @@ class ProtectedCalls {
    * when such an answer is not stored. Nothing of the answer may have left the server yet.
    *
    * <p>If the operation has marked the transaction for rollback, a refusal is recorded in a second
-   * one; if a twin has answered meanwhile, its answer stands.
+   * one, and so is a {@link SecondAttempt}; if a twin has answered meanwhile, its answer stands.
    *
-   * @return the answer to send instead, if the key already has another
+   * @return the response to send instead, if the key now has another
    * @throws ProblemException 503 {@code outcome-unknown}, {@code busy}, {@code
    *     idempotency-unavailable}, {@code store-unavailable}; 500 {@code internal-error} when a
    *     success was rolled back or could not be written; 409 {@code
    *     idempotency-request-in-progress} when another call holds the key now; in place of them 503
    *     {@code effect-unknown} when the operation has committed something by itself
    */
-  Optional<StoredAnswer> complete(HttpServletRequest request, StoredAnswer answer) {
+  Optional<FinishedResponse> complete(HttpServletRequest request, StoredAnswer answer) {
     ProtectedCall call = ProtectedCall.of(request);
     boolean repeatable = effect.isRepeatable(request);
     try {
@@ -155,9 +159,9 @@ class ProtectedCalls {
         outcomes.count(ApiOutcome.NOT_STORED);
         return Optional.empty();
       }
-      Optional<StoredAnswer> earlier = settle(call, answer);
+      Optional<FinishedResponse> other = settle(request, call, answer);
       EffectCheck.expect(request, OnFailure.REPEATABLE);
-      return earlier;
+      return other;
     } catch (ProblemException e) {
       outcomes.count(ApiOutcome.of(e.problem().type()).orElse(ApiOutcome.NOT_STORED));
       throw repeatable ? e : effectUnknown();
@@ -166,22 +170,38 @@ class ProtectedCalls {
     }
   }
 
-  private Optional<StoredAnswer> settle(ProtectedCall call, StoredAnswer answer) {
+  private Optional<FinishedResponse> settle(
+      HttpServletRequest request, ProtectedCall call, StoredAnswer answer) {
     if (transaction.isActive()) {
-      record(call, answer);
-      return Optional.empty();
+      try {
+        record(call, answer, SecondAttempt.of(request) != null);
+        return Optional.empty();
+      } catch (OperationNotWrittenException e) {
+        transaction.rollBack();
+        return Optional.of(claimAgain(call).orElseGet(() -> runAgain(request, call)));
+      }
     }
     transaction.rollBack();
     if (answer.status() < 400 && call.ofOperation().status() < 400) {
       throw new ProblemException(
           CommonProblem.INTERNAL_ERROR, "The transaction of the operation was rolled back.");
     }
-    return recordRefusal(call, answer);
+    Optional<FinishedResponse> ofTwin = claimAgain(call);
+    if (ofTwin.isEmpty()) {
+      record(call, answer, false);
+    }
+    return ofTwin;
   }
 
-  private void record(ProtectedCall call, StoredAnswer answer) {
+  private FinishedResponse runAgain(HttpServletRequest request, ProtectedCall call) {
+    StoredAnswer answer = secondAttempts.run(request);
+    record(call, answer, false);
+    return FinishedResponse.first(answer);
+  }
+
+  private void record(ProtectedCall call, StoredAnswer answer, boolean isOptimistic) {
     long asked = System.nanoTime();
-    boolean held = transaction.complete(call.claim(), answer);
+    boolean held = transaction.complete(call.claim(), answer, isOptimistic);
     call.settled();
     if (!held) {
       throw takenOver();
@@ -197,22 +217,25 @@ class ProtectedCalls {
     outcomes.count(ApiOutcome.FIRST);
   }
 
-  /** A leased key is still held; another one went with the transaction and is claimed anew. */
-  private Optional<StoredAnswer> recordRefusal(ProtectedCall call, StoredAnswer refusal) {
+  /**
+   * Begins a new transaction after a rollback. A leased key is still held; another one went with
+   * the transaction and is claimed anew.
+   *
+   * @return the replay of a twin that has answered meanwhile; empty if the call holds the key
+   */
+  private Optional<FinishedResponse> claimAgain(ProtectedCall call) {
     if (call.claim().isLeased()) {
       transaction.begin();
-      record(call, refusal);
       return Optional.empty();
     }
     ClaimResult result = transaction.claim(call.claim(), false);
     if (result instanceof ClaimResult.Claimed) {
-      record(call, refusal);
       return Optional.empty();
     }
     if (result instanceof ClaimResult.Completed completed
         && completed.fingerprint().isSameAs(call.claim().fingerprint())) {
       outcomes.count(ApiOutcome.REPLAYED);
-      return Optional.of(completed.answer());
+      return Optional.of(FinishedResponse.replaying(completed.answer(), true));
     }
     throw takenOver();
   }

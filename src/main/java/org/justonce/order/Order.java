@@ -144,37 +144,33 @@ public class Order {
     adjustments = row.getString("adjustments");
   }
 
-  /** The statements that insert a new order with its lines, as JPA would. */
-  List<SqlChange> inserts() {
+  /** The statement that inserts a new order without its lines, as JPA would. */
+  SqlChange insert() {
     version = 1;
     Timestamp dueAt = deadlines.dueAt().map(Timestamp::from).orElse(null);
-    List<SqlChange> inserts = new ArrayList<>();
-    inserts.add(
-        SqlChange.of(
-            """
+    return SqlChange.of(
+        """
             INSERT INTO customer_order
               (id, tenant, status, last_sequence, version, created_at, expires_at, reference,
                metadata, adjustments, currency, total_minor, partial_payments, manual_capture,
                due_at, overdue_at)
             VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""",
-            id,
-            tenant,
-            status.name(),
-            lastSequence,
-            version,
-            Timestamp.from(createdAt),
-            Timestamp.from(expiresAt()),
-            reference,
-            metadata,
-            adjustments,
-            currency(),
-            totalMinor(),
-            balance.allowsPartialPayments() ? 1 : 0,
-            isManualCapture() ? 1 : 0,
-            dueAt,
-            dueAt));
-    lines.forEach(line -> inserts.add(line.insert(id)));
-    return inserts;
+        id,
+        tenant,
+        status.name(),
+        lastSequence,
+        version,
+        Timestamp.from(createdAt),
+        Timestamp.from(expiresAt()),
+        reference,
+        metadata,
+        adjustments,
+        currency(),
+        totalMinor(),
+        balance.allowsPartialPayments() ? 1 : 0,
+        isManualCapture() ? 1 : 0,
+        dueAt,
+        dueAt);
   }
 
   /**
@@ -220,6 +216,14 @@ public class Order {
 
   boolean holdsStock() {
     return lines.stream().anyMatch(OrderLine::holdsStock);
+  }
+
+  /** The lines that reserve stock, by SKU, which is the order in which products are locked. */
+  List<OrderLine> stockLines() {
+    return lines.stream()
+        .filter(OrderLine::holdsStock)
+        .sorted(Comparator.comparing(OrderLine::sku))
+        .toList();
   }
 
   boolean isManualCapture() {

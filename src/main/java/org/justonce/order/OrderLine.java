@@ -87,11 +87,12 @@ public class OrderLine {
     order = owner;
   }
 
+  /** The caller counts the line's units, by {@link Product#reservation}. */
   SqlChange insert(String orderId) {
     return SqlChange.of(
         """
-        INSERT INTO order_line (order_id, line_number, sku, quantity, unit_price_minor, untracked_sku, name)
-        VALUES (?, ?, ?, ?, ?, ?, ?)""",
+        INSERT INTO order_line (order_id, line_number, sku, quantity, unit_price_minor, untracked_sku, name, is_counted)
+        VALUES (?, ?, ?, ?, ?, ?, ?, 1)""",
         orderId,
         lineNumber,
         sku,

@@ -4,7 +4,6 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -14,6 +13,7 @@ import org.justonce.application.TenantScope;
 import org.justonce.catalogue.CatalogueProblem;
 import org.justonce.catalogue.Inventory;
 import org.justonce.catalogue.Product;
+import org.justonce.catalogue.ProductTurns;
 import org.justonce.order.reference.OrderReference;
 import org.justonce.order.reference.OrderReferenceStore;
 import org.justonce.order.value.Deadlines;
@@ -30,12 +30,11 @@ import org.justonce.platform.StoredInstant;
 import org.justonce.setting.Setting;
 
 /**
- * Makes an order of a command: all of its lines are reserved, or none.
+ * Checks a command, and makes an order of it: of all its lines, or of none.
  *
  * <p>A shop may place one order several times, under other idempotency keys or without any; its
- * reference tells. The products are locked before the reference is looked up, so of equal orders at
- * once one is placed, and the others find it. Orders without stock lock nothing, and meet at the
- * unique key of the reference.
+ * reference tells. The reference is locked first, so of equal orders at once one is placed, and the
+ * others find it.
  */
 @NodeSingleton
 class OrderPlacement {
@@ -46,20 +45,21 @@ class OrderPlacement {
     /**
      * A new order.
      *
-     * @param products out of which its pieces are taken; the caller writes them and the order
+     * @param products by SKU; the caller reserves their units and writes the order
      * @param hasEarlyPayments whether a payment names the order already
      */
-    record Reserved(Order order, Collection<Product> products, boolean hasEarlyPayments)
+    record Accepted(Order order, Map<String, Product> products, boolean hasEarlyPayments)
         implements Draft {}
 
     /** The order was placed before. */
     record Known(Order order) implements Draft {}
 
-    /** Nothing was reserved. */
+    /** No order is placed. */
     record Rejected(PlaceResult reason) implements Draft {}
   }
 
   private final Inventory inventory;
+  private final ProductTurns turns;
   private final OrderReferenceStore references;
   private final OrderStore orders;
   private final Duration reservation;
@@ -69,12 +69,14 @@ class OrderPlacement {
   @Inject
   OrderPlacement(
       Inventory inventory,
+      ProductTurns turns,
       OrderReferenceStore references,
       OrderStore orders,
       @Configured(Setting.ORDER_RESERVATION) Duration reservation,
       @Configured(Setting.ORDER_LONGEST_RESERVATION) Duration longestReservation,
       @Configured(Setting.ORDER_PAYMENT_TERM) Duration paymentTerm) {
     this.inventory = inventory;
+    this.turns = turns;
     this.references = references;
     this.orders = orders;
     this.reservation = reservation;
@@ -82,23 +84,52 @@ class OrderPlacement {
     this.paymentTerm = paymentTerm;
   }
 
-  /** Transaction: mandatory. The stock rows stay locked until it ends. */
-  Draft reserve(String tenant, PlaceOrder command) {
-    Map<String, Product> products =
-        inventory.lockForSale(command.productLines().stream().map(PlaceOrder.Line::sku).toList());
-    // most references are new, and then their insert tells so
-    Draft first = reserveNew(tenant, command, products, Optional.empty());
+  /**
+   * Transaction: mandatory. Its locks last until it ends.
+   *
+   * @param isOptimistic whether the products of a new order may be read without their lock
+   */
+  Draft prepare(String tenant, PlaceOrder command, boolean isOptimistic) {
     String reference = command.details().reference();
-    if (reference == null || first instanceof Draft.Reserved) {
-      return first;
+    if (reference == null) {
+      return prepareNew(Identifiers.next(), tenant, command, isOptimistic, false);
     }
-    return references
-        .newest(tenant, reference)
-        .map(
-            known ->
-                placedBefore(command, known)
-                    .orElseGet(() -> reserveNew(tenant, command, products, Optional.of(known))))
-        .orElse(first);
+    // Most references are new, and then the insert tells so and is their lock.
+    return prepareAttempt(tenant, command, Optional.empty(), isOptimistic)
+        .orElseGet(() -> prepareRepeat(tenant, command, references.lock(tenant, reference)));
+  }
+
+  /** The products are locked before the earlier order, as a cancellation of it locks them. */
+  private Draft prepareRepeat(String tenant, PlaceOrder command, OrderReference newest) {
+    inventory.lockForSale(skusOf(command));
+    return placedBefore(command, newest)
+        .or(() -> prepareAttempt(tenant, command, Optional.of(newest), false))
+        .orElseGet(
+            () ->
+                refuse(
+                    CommonProblem.BUSY, "Another order has just had this reference. Try again."));
+  }
+
+  /** Prepares the reference's next order. Returns empty if another order has that place. */
+  private Optional<Draft> prepareAttempt(
+      String tenant, PlaceOrder command, Optional<OrderReference> newest, boolean isOptimistic) {
+    String reference = command.details().reference();
+    String id = references.nextOrderId(tenant, command, newest);
+    Inserted assignment = references.tryAssign(tenant, reference, newest, id);
+    if (!assignment.isNew()) {
+      return Optional.empty();
+    }
+    boolean hasEarlyPayments = assignment.hasFound();
+    Draft draft =
+        prepareNew(id, tenant, command, isOptimistic && !hasEarlyPayments, hasEarlyPayments);
+    if (draft instanceof Draft.Rejected) {
+      references.unassign(tenant, reference, id);
+    }
+    return Optional.of(draft);
+  }
+
+  private static List<String> skusOf(PlaceOrder command) {
+    return command.productLines().stream().map(PlaceOrder.Line::sku).toList();
   }
 
   /**
@@ -125,18 +156,18 @@ class OrderPlacement {
             "Order " + order.id() + " has this reference and other content.");
   }
 
-  private Draft reserveNew(
+  private Draft prepareNew(
+      String id,
       String tenant,
       PlaceOrder command,
-      Map<String, Product> products,
-      Optional<OrderReference> newest) {
+      boolean isOptimistic,
+      boolean hasEarlyPayments) {
+    Map<String, Product> products =
+        isOptimistic ? inventory.read(skusOf(command)) : inventory.lockForSale(skusOf(command));
     Optional<Draft> refusal = refusal(command, products);
     if (refusal.isPresent()) {
       return refusal.get();
     }
-    String reference = command.details().reference();
-    String id =
-        reference == null ? Identifiers.next() : references.nextOrderId(tenant, command, newest);
     Order order;
     try {
       order = newOrder(id, tenant, command, products);
@@ -146,22 +177,10 @@ class OrderPlacement {
     if (order.totalMinor() < 0) {
       return invalid(new FieldError("adjustments", "total-negative", "make the total less than 0"));
     }
-    Inserted assignment =
-        reference == null
-            ? new Inserted(true, false)
-            : references.tryAssign(tenant, reference, newest, id);
-    if (!assignment.isNew()) {
-      // after a first try the caller looks for the rival itself
-      return newest
-          .flatMap(replaced -> references.newest(tenant, reference))
-          .flatMap(known -> placedBefore(command, known))
-          .orElseGet(
-              () ->
-                  refuse(
-                      CommonProblem.BUSY, "Another order has just had this reference. Try again."));
+    if (isOptimistic) {
+      turns.await(products.values());
     }
-    command.productLines().forEach(line -> products.get(line.sku()).reserve(line.quantity()));
-    return new Draft.Reserved(order, products.values(), assignment.hasFound());
+    return new Draft.Accepted(order, products, hasEarlyPayments);
   }
 
   private Optional<Draft> refusal(PlaceOrder command, Map<String, Product> products) {

@@ -33,8 +33,9 @@ import org.justonce.platform.StoredInstant;
  * checks, and then changes. A rejection is a result rather than an exception, and leaves the order
  * unchanged, so its transaction can commit.
  *
- * <p>Locks are taken in one order everywhere: products by sku, then the order. A lock timeout is a
- * {@link PersistenceException}: 503 {@code busy} to a client, redelivery to a broker.
+ * <p>Locks are taken in one order everywhere: the shop's reference, products by sku, then the
+ * order. A lock timeout is a {@link PersistenceException}: 503 {@code busy} to a client, redelivery
+ * to a broker.
  */
 @Stateless
 @Interceptors(OutageInterceptor.class)
@@ -88,20 +89,21 @@ public class OrderService {
    * @param tenant whose order it is
    */
   public PlaceResult place(String tenant, PlaceOrder command) {
-    return place(tenant, command, orders::add);
+    return store(placement.prepare(tenant, command, false), orders::add);
   }
 
   /**
    * As {@link #place}, for a caller whose transaction reads no order, stock or event afterwards.
-   * The store may then delay its writes until the end of the transaction.
+   * The store may then delay its writes until the end of the transaction, and lock the products
+   * only there. If they have changed meanwhile, the database rejects the writes, and the caller
+   * must {@link #place} the order in a new transaction.
    */
   public PlaceResult placeLast(String tenant, PlaceOrder command) {
-    return place(tenant, command, orders::addLast);
+    boolean isOptimistic = orders.postponesReservations(command.lines().size());
+    return store(placement.prepare(tenant, command, isOptimistic), orders::addLast);
   }
 
-  private PlaceResult place(
-      String tenant, PlaceOrder command, Consumer<OrderStore.NewOrder> store) {
-    OrderPlacement.Draft draft = placement.reserve(tenant, command);
+  private PlaceResult store(OrderPlacement.Draft draft, Consumer<OrderStore.NewOrder> store) {
     if (draft instanceof OrderPlacement.Draft.Rejected rejected) {
       return rejected.reason();
     }
@@ -110,15 +112,15 @@ public class OrderService {
       outcomes.fire(DuplicateRequest.ALREADY_PLACED);
       return new PlaceResult.PlacedBefore(OrderView.of(order, payments.of(order)));
     }
-    OrderPlacement.Draft.Reserved reserved = (OrderPlacement.Draft.Reserved) draft;
-    Order order = reserved.order();
+    OrderPlacement.Draft.Accepted accepted = (OrderPlacement.Draft.Accepted) draft;
+    Order order = accepted.order();
     List<OrderEvent> events = new ArrayList<>();
     events.add(OrderEvent.of(order, "order.placed", order.createdAt()));
     if (order.settleIfNothingDue()) {
       events.add(OrderEvent.of(order, "order.paid", order.createdAt()));
     }
-    OrderStore.NewOrder newOrder = new OrderStore.NewOrder(order, reserved.products(), events);
-    if (reserved.hasEarlyPayments()) {
+    OrderStore.NewOrder newOrder = new OrderStore.NewOrder(order, accepted.products(), events);
+    if (accepted.hasEarlyPayments()) {
       orders.add(newOrder);
       earlyPayments.applyTo(order.id());
       Order stored = orders.find(TenantScope.ALL, order.id()).orElseThrow();

@@ -6,11 +6,10 @@ import jakarta.persistence.LockModeType;
 import jakarta.persistence.PersistenceContext;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.justonce.application.TenantScope;
-import org.justonce.catalogue.Inventory;
 import org.justonce.catalogue.Product;
 import org.justonce.messaging.Outbox;
 import org.justonce.messaging.WaitingEvent;
@@ -41,9 +40,9 @@ public class OrderStore {
   /**
    * An order that is not stored yet.
    *
-   * @param products the locked products, from which its units have been reserved
+   * @param products its products by SKU, as they were when it was priced
    */
-  record NewOrder(Order order, Collection<Product> products, List<OrderEvent> events) {}
+  record NewOrder(Order order, Map<String, Product> products, List<OrderEvent> events) {}
 
   /** Longer lists are split, because each distinct combination is prepared as its own statement. */
   private static final int STATEMENTS_PER_ROUND_TRIP = 9;
@@ -52,7 +51,6 @@ public class OrderStore {
   private EntityManager entityManager;
 
   @Inject private OrderReader reader;
-  @Inject private Inventory inventory;
   @Inject private MetadataIndex index;
   @Inject private Outbox outbox;
   @Inject private WebhookEventQueue audience;
@@ -65,7 +63,6 @@ public class OrderStore {
   OrderStore(
       EntityManager entityManager,
       OrderReader reader,
-      Inventory inventory,
       MetadataIndex index,
       Outbox outbox,
       WebhookEventQueue audience,
@@ -73,7 +70,6 @@ public class OrderStore {
       PostponedChanges postponed) {
     this.entityManager = entityManager;
     this.reader = reader;
-    this.inventory = inventory;
     this.index = index;
     this.outbox = outbox;
     this.audience = audience;
@@ -166,23 +162,35 @@ public class OrderStore {
    */
   void addLast(NewOrder order) {
     List<SqlChange> statements = statements(order);
-    if (statements.size() <= STATEMENTS_PER_ROUND_TRIP) {
-      postponed.postpone(statements);
-    } else {
-      write(statements);
-    }
+    int firstPostponed = Math.max(0, statements.size() - STATEMENTS_PER_ROUND_TRIP);
+    write(statements.subList(0, firstPostponed));
+    postponed.postpone(statements.subList(firstPostponed, statements.size()));
   }
 
+  /** Whether {@link #addLast} would postpone all reservations of an order with so many lines. */
+  boolean postponesReservations(int lineCount) {
+    return 2 * lineCount <= STATEMENTS_PER_ROUND_TRIP && postponed.isExpected();
+  }
+
+  /**
+   * The reservations lock the products, so they come late. Only the lines follow them: a line's
+   * foreign key takes a shared lock on its product, and overlapping shared locks would starve a
+   * cancellation or a change of price.
+   */
   private List<SqlChange> statements(NewOrder placed) {
     Order order = placed.order();
     CallContext.current().order(order.id());
     // The order's row stores the number of its last event, so the events are numbered first.
     List<SqlChange> eventInserts = new ArrayList<>();
     placed.events().forEach(event -> eventInserts.addAll(eventInserts(order, event)));
-    List<SqlChange> statements = new ArrayList<>(inventory.stockUpdates(placed.products()));
-    statements.addAll(order.inserts());
+    List<SqlChange> statements = new ArrayList<>(List.of(order.insert()));
     statements.addAll(eventInserts);
     statements.addAll(index.inserts(order.id(), order.metadata()));
+    for (OrderLine line : order.stockLines()) {
+      Product product = placed.products().get(line.sku());
+      statements.add(product.reservation(line.quantity(), order.isWaiting()));
+    }
+    order.lines().forEach(line -> statements.add(line.insert(order.id())));
     return statements;
   }
 

@@ -3,7 +3,6 @@ package org.justonce.order;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
-import java.util.Map;
 import org.justonce.catalogue.Inventory;
 import org.justonce.catalogue.Product;
 import org.justonce.order.value.OrderStatus;
@@ -60,9 +59,9 @@ public class Reservations {
 
   /** Releases all reserved units of an order that the caller has locked. */
   void release(Order order) {
-    List<OrderLine> lines = order.lines().stream().filter(OrderLine::holdsStock).toList();
-    Map<String, Product> products = inventory.lock(lines.stream().map(OrderLine::sku).toList());
-    lines.forEach(line -> products.get(line.sku()).release(line.quantity()));
-    orders.write(inventory.stockUpdates(products.values()));
+    orders.write(
+        order.stockLines().stream()
+            .map(line -> Product.release(line.sku(), line.quantity()))
+            .toList());
   }
 }

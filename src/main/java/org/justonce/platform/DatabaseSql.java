@@ -127,6 +127,11 @@ public abstract class DatabaseSql {
     return SqlFailures.hasState(thrown, state -> state.startsWith("22") || state.startsWith("23"));
   }
 
+  /** Whether PostgreSQL has rejected a row that violates a check constraint. */
+  public boolean violatesCheck(Throwable thrown) {
+    return SqlFailures.hasState(thrown, "23514"::equals);
+  }
+
   /** Whether the failure may affect only one table, for example because its file is corrupt. */
   public boolean mayBeOfOneTable(Throwable thrown) {
     return SqlFailures.hasState(

@@ -42,6 +42,11 @@ public class PostponedChanges {
     return true;
   }
 
+  /** Whether statements are postponed in this transaction. */
+  public boolean isExpected() {
+    return pending() != null;
+  }
+
   /**
    * Postpones the statements. They run at once if {@link #expect} was not called, or if the
    * database is embedded.

@@ -32,6 +32,9 @@ final class RequestState {
   /** The database rows that the request is expected to lock. */
   LockedRows lockedRows;
 
+  /** How the operation runs again if its postponed writes are rejected. */
+  SecondAttempt secondAttempt;
+
   /** The commits that the resource method has made; null until it is called. */
   CommitWatch.WatchedOperation operation;
 

@@ -1,15 +1,17 @@
 package org.justonce.catalogue;
 
+import java.time.Duration;
 import org.justonce.platform.Transactions;
 
 /** The catalogue's services for tests without a server. They join the caller's transaction. */
 public record TestedCatalogue(
-    Catalogue catalogue, Inventory inventory, ProductBatchWriter batchWriter) {
+    Catalogue catalogue, Inventory inventory, ProductTurns turns, ProductBatchWriter batchWriter) {
 
   public TestedCatalogue(Transactions transactions, StockLevels levels) {
     this(
         new Catalogue(transactions.entityManager, transactions.database, levels),
         new Inventory(transactions.database),
+        new ProductTurns(transactions.registry, Duration.ofSeconds(1)),
         new ProductBatchWriter(transactions.database));
   }
 

@@ -24,7 +24,7 @@ public class LateCommit extends CallTransaction {
   private final ThreadLocal<Boolean> completed = ThreadLocal.withInitial(() -> false);
 
   @Override
-  boolean complete(KeyClaim claim, StoredAnswer answer) {
+  boolean complete(KeyClaim claim, StoredAnswer answer, boolean isOptimistic) {
     if (!store.complete(claim, answer)) {
       rollBack();
       return false;

@@ -122,7 +122,10 @@ class InvoicesTest {
                     threads.start(
                         () ->
                             shop.transactions.commit(
-                                () -> shop.stock.inventory().lock(List.of(id)))));
+                                () -> {
+                                  shop.stock.inventory().lock(List.of(id));
+                                  return shop.stock.inventory().read(List.of(id));
+                                })));
               });
       assertThat(locked).containsKey(id);
     }

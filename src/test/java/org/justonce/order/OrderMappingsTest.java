@@ -16,6 +16,7 @@ import org.justonce.order.value.PlaceOrder;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.OnEachDatabase;
+import org.justonce.platform.SqlChange;
 import org.justonce.platform.StoredInstant;
 import org.justonce.platform.TestDatabase;
 
@@ -59,7 +60,9 @@ class OrderMappingsTest {
             now.plusSeconds(7200));
     order.nextSequence();
     order.nextSequence();
-    database.run(em -> new Database(em).executeTogether(order.inserts()));
+    List<SqlChange> inserts =
+        List.of(order.insert(), lines.get(0).insert(order.id()), lines.get(1).insert(order.id()));
+    database.run(em -> new Database(em).executeTogether(inserts));
   }
 
   @Test

@@ -95,6 +95,33 @@ class OrderServiceTest {
     assertThat(shop.availableUnits(sku)).isEqualTo(7);
   }
 
+  @Test
+  void everyRepeatOfTheOrderThatTookTheLastUnitsFindsIt() {
+    assertThat(threads.race(CALLERS, () -> place(8, sku)))
+        .containsOnly("Placed", "PlacedBefore")
+        .containsOnlyOnce("Placed");
+  }
+
+  @Test
+  void rejectedOrdersLeaveTheirReferenceFree() {
+    assertThat(threads.race(CALLERS, () -> place(9, sku))).containsOnly("insufficient-inventory");
+    assertThat(place(8, sku)).isEqualTo("Placed");
+  }
+
+  @Test
+  void theReferenceOfACancelledOrderGoesToOneNewOrder() {
+    assertThat(place(1, sku)).isEqualTo("Placed");
+    String cancelled =
+        shop.queryStrings("SELECT order_id FROM order_reference WHERE reference = ?", sku).get(0);
+    shop.orders.cancel(TenantScope.ALL, cancelled, Arrival.byApi());
+
+    assertThat(place(9, sku)).isEqualTo("insufficient-inventory");
+    assertThat(threads.race(CALLERS, () -> place(8, sku)))
+        .containsOnly("Placed", "PlacedBefore")
+        .containsOnlyOnce("Placed");
+    assertThat(shop.availableUnits(sku)).isZero();
+  }
+
   @ParameterizedTest
   @EnumSource(Door.class)
   void aPaymentThatIsReportedConcurrentlyIsAppliedOnce(Door channel) {

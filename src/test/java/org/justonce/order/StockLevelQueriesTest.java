@@ -13,10 +13,13 @@ import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.justonce.application.TenantScope;
 import org.justonce.catalogue.Product;
 import org.justonce.catalogue.StockLevel;
 import org.justonce.order.stock.StockLevelQueries;
+import org.justonce.order.value.Arrival;
 import org.justonce.order.value.OrderDetails;
+import org.justonce.order.value.PaymentFact;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.OnEachDatabase;
@@ -102,6 +105,24 @@ class StockLevelQueriesTest {
     countOpeningStock();
     database.execute("UPDATE product SET available = 60 WHERE sku = '" + sku + "'");
     assertThat(stockLevel()).isEqualTo(new StockLevel(60, 3, 0));
+  }
+
+  @Test
+  void reservedUnitsFollowPlacedFreePaidAndCancelledOrders() {
+    TestedOrders shop = new TestedOrders(database);
+    countOpeningStock();
+    String paid = shop.placeOrder(sku, 1, false);
+    String cancelled = shop.placeOrder(sku, 2, false);
+    shop.placeOrder(
+        TestedOrders.TENANT,
+        "{'currency':'EUR','lines':[{'sku':'%s','quantity':4}],'adjustments':[{'label':'gift','amountMinor':-400}]}"
+            .formatted(sku));
+    assertThat(stockLevel()).isEqualTo(new StockLevel(3, 6, 4));
+
+    shop.orders.markPaid(
+        TenantScope.ALL, new PaymentFact("demo", sku, paid, 100, "EUR"), Arrival.byApi());
+    shop.orders.cancel(TenantScope.ALL, cancelled, Arrival.byApi());
+    assertThat(stockLevel()).isEqualTo(new StockLevel(5, 3, 5));
   }
 
   /** A payment may also need another order's lock, since Derby locks an index key's neighbour. */

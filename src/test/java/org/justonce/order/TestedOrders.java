@@ -88,7 +88,6 @@ public final class TestedOrders {
         new OrderStore(
             entities,
             new OrderReader(testDatabase.dataSource()),
-            stock.inventory(),
             new MetadataIndex("email"),
             TestedMessaging.outbox(transactions),
             TestWebhookQueues.webhookSubscribers(),
@@ -121,6 +120,7 @@ public final class TestedOrders {
     OrderPlacement placement =
         new OrderPlacement(
             stock.inventory(),
+            stock.turns(),
             references,
             store,
             Duration.ofMinutes(30),

@@ -40,7 +40,7 @@ record MigrationScript(String text) {
 
   private static final Pattern LOCKED_RELATION =
       Pattern.compile(
-          "(?i)\\b(?:(?:ALTER|DROP) (?:TABLE|INDEX)(?: IF EXISTS)?|INDEX \\w+ ON|REFERENCES) (\\w+)");
+          "(?i)\\b(?:(?:ALTER|DROP) (?:TABLE|INDEX)(?: IF EXISTS)?|(?:INDEX \\w+|TRIGGER \\w+ [\\w ]+?) ON|REFERENCES) (\\w+)");
 
   /**
    * Autovacuum yields to a session that has waited for {@code deadlock_timeout}, which is too long

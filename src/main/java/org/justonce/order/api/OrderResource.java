@@ -42,6 +42,7 @@ import org.justonce.order.value.OrderStatus;
 import org.justonce.order.value.PlaceOrder;
 import org.justonce.platform.CallerTenant;
 import org.justonce.platform.Problem;
+import org.justonce.platform.SecondAttempt;
 import org.justonce.security.ApprovalThresholds;
 import org.justonce.security.Roles;
 
@@ -68,10 +69,14 @@ public class OrderResource {
   @Idempotent
   @Consumes(MediaType.APPLICATION_JSON)
   public Response place(byte[] body) {
-    // placeLast may defer its writes to the commit, since this request reads nothing afterwards.
-    PlaceResult result =
-        orders.placeLast(
-            CallerTenant.require(request), PlaceOrder.read(RequestDocumentReader.required(body)));
+    String tenant = CallerTenant.require(request);
+    PlaceOrder command = PlaceOrder.read(RequestDocumentReader.required(body));
+    // If stock or price change before the order is written, it is placed again under their lock.
+    SecondAttempt.offer(request, () -> toResponse(orders.place(tenant, command)));
+    return toResponse(orders.placeLast(tenant, command));
+  }
+
+  private Response toResponse(PlaceResult result) {
     if (result instanceof PlaceResult.Placed placed) {
       return orderResponse(Response.Status.CREATED, placed.order());
     }
@@ -88,6 +93,7 @@ public class OrderResource {
     return Response.status(status)
         .header(HttpHeaders.LOCATION, ordersPath() + "/" + order.id())
         .tag(order.version())
+        .type(MediaType.APPLICATION_JSON)
         .entity(order.json())
         .build();
   }

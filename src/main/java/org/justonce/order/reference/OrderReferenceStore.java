@@ -10,6 +10,7 @@ import org.justonce.order.value.PlaceOrder;
 import org.justonce.platform.Database;
 import org.justonce.platform.Inserted;
 import org.justonce.platform.SqlChange;
+import org.justonce.platform.SqlQuery;
 
 /**
  * Stores shops' order numbers. For each tenant and number, at most one order is unpaid or paid
@@ -17,6 +18,11 @@ import org.justonce.platform.SqlChange;
  */
 @ApplicationScoped
 public class OrderReferenceStore {
+
+  private static final SqlQuery<String> FIRST_ORDER =
+      new SqlQuery<>(
+          "SELECT order_id FROM order_reference WHERE tenant = ? AND reference = ? AND attempt = 1",
+          row -> row.getString(1));
 
   @PersistenceContext(unitName = "justonce")
   private EntityManager entityManager;
@@ -34,8 +40,13 @@ public class OrderReferenceStore {
     this.database = database;
   }
 
-  /** Finds the newest committed order with this number, whatever the order's status. */
-  public Optional<OrderReference> newest(String tenant, String reference) {
+  /**
+   * Locks a number that has been assigned before, by the row of its first order.
+   *
+   * @return the newest order with this number, whatever the order's status
+   */
+  public OrderReference lock(String tenant, String reference) {
+    database.lock(FIRST_ORDER, tenant, reference);
     return entityManager
         .createQuery(
             """
@@ -45,8 +56,7 @@ public class OrderReferenceStore {
         .setParameter("tenant", tenant)
         .setParameter("reference", reference)
         .setMaxResults(1)
-        .getResultStream()
-        .findFirst();
+        .getSingleResult();
   }
 
   /**
@@ -74,8 +84,8 @@ public class OrderReferenceStore {
 
   /**
    * Assigns the number to an order. The row is not new if a concurrent transaction has assigned it
-   * since {@link #newest} was read; this waits for such a transaction if it is still running. The
-   * result also says whether a payment already names the order, as it may after a restore.
+   * after {@code newest}; this waits for such a transaction if it is still running. The result also
+   * says whether a payment already names the order, as it may after a restore.
    */
   public Inserted tryAssign(
       String tenant, String reference, Optional<OrderReference> newest, String orderId) {
@@ -89,5 +99,14 @@ public class OrderReferenceStore {
         "SELECT 1 FROM payment WHERE claimed_order_id BETWEEN ? AND ?",
         orderId,
         OrderIds.lastAttempt(orderId));
+  }
+
+  /** Undoes this transaction's {@link #tryAssign}, because the order was rejected. */
+  public void unassign(String tenant, String reference, String orderId) {
+    database.execute(
+        "DELETE FROM order_reference WHERE tenant = ? AND reference = ? AND order_id = ?",
+        tenant,
+        reference,
+        orderId);
   }
 }

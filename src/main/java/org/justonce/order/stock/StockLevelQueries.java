@@ -26,6 +26,9 @@ import org.justonce.platform.SqlQuery;
  * remainder, so a payment need not lock the row of a popular product. A product from an earlier
  * release, or inserted by SQL, gets its opening stock counted soon after a node has started.
  *
+ * <p>On PostgreSQL, the reserved units are counted as they change (ADR 44). Derby sums them from
+ * the order lines.
+ *
  * <p>No method waits for an order while it locks a product. On Derby readers take locks too, so
  * every request for that product would wait as well.
  */
@@ -35,12 +38,10 @@ public class StockLevelQueries implements StockLevels {
 
   private static final String LEVELS =
       """
-      SELECT p.sku, p.available, COALESCE(r.units, 0), p.opening + p.moved
-      FROM product p LEFT JOIN (
-        SELECT l.sku, SUM(CAST(l.quantity AS BIGINT)) AS units
-        FROM customer_order o JOIN order_line l ON l.order_id = o.id
-        WHERE o.status = 'INVENTORY_RESERVED' AND l.sku IN (%1$s) GROUP BY l.sku) r
-      ON r.sku = p.sku WHERE p.sku IN (%1$s)""";
+      SELECT p.sku, p.available,
+        p.ordered + (SELECT COALESCE(SUM(r.units), 0) FROM reserved_units r WHERE r.sku = p.sku),
+        p.opening + p.moved
+      FROM product p WHERE p.sku IN (%s)""";
 
   private static final String FROM_RESERVED_LINES =
       """
@@ -91,7 +92,7 @@ public class StockLevelQueries implements StockLevels {
     Query query = entityManager.createNativeQuery(LEVELS.formatted(placeholders));
     int position = 1;
     for (String sku : skus) {
-      query.setParameter(position, sku).setParameter(position + skus.size(), sku);
+      query.setParameter(position, sku);
       position++;
     }
     Map<String, StockLevel> levels = new HashMap<>();

@@ -43,7 +43,7 @@ class BlockingMigrationsTest {
 
   private static final Pattern CATALOG_CHANGE =
       Pattern.compile(
-          "(?i)ALTER TABLE \\w+ (%1$s)(, (%1$s))*|DROP (TABLE|INDEX) \\w+"
+          "(?i)ALTER TABLE \\w+ (%1$s)(, (%1$s))*|DROP (TABLE|INDEX) \\w+|CREATE (FUNCTION|TRIGGER) .*"
               .formatted(CATALOG_ACTION));
 
   /** Statements that may read a whole table, but do not lock it against writers. */
@@ -92,6 +92,7 @@ class BlockingMigrationsTest {
         "ALTER TABLE t ADD CONSTRAINT c CHECK (a > 0) NOT VALID; ALTER TABLE t VALIDATE CONSTRAINT c",
         "CREATE TABLE n (a INTEGER REFERENCES t (id)); INSERT INTO n SELECT id FROM t",
         "DO 'BEGIN IF EXISTS (SELECT FROM t) THEN ANALYZE t; LOCK t; END IF; END'",
+        "CREATE TRIGGER g AFTER INSERT ON t EXECUTE FUNCTION f(); INSERT INTO n SELECT id FROM t",
         "CLUSTER t USING i"
       })
   void aBlockingMigrationIsDetected(String migration) throws SQLException {

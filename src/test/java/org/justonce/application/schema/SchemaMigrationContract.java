@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.justonce.it.rig.ApiKeys;
 import org.justonce.platform.Proxies;
 import org.justonce.platform.TestDatabase;
+import org.postgresql.ds.PGSimpleDataSource;
 
 /** What a migration does to an empty database, whichever it is. */
 abstract class SchemaMigrationContract {
@@ -95,8 +96,12 @@ abstract class SchemaMigrationContract {
   @Test
   void itCreatesTheSchemaAndNoData(DataSource dataSource) throws Exception {
     SchemaMigration.migrate(dataSource, false);
-    assertThat(TestDatabase.tablesIn(dataSource)).isEqualTo(new TreeSet<>(TABLES));
-    for (String table : TABLES) {
+    Set<String> tables = new TreeSet<>(TABLES);
+    if (dataSource instanceof PGSimpleDataSource) {
+      tables.add("reserved_units");
+    }
+    assertThat(TestDatabase.tablesIn(dataSource)).isEqualTo(tables);
+    for (String table : tables) {
       if (!FILLED.contains(table)) {
         assertThat(count(dataSource, "SELECT count(*) FROM " + table)).as(table).isZero();
       }

@@ -43,14 +43,14 @@ class SpecialConfigurationIT {
   private static final int SECONDS_OF_AN_HOUR = 3600;
   private static final Duration CLOCK_OFFSET = Duration.ofHours(1);
 
-  /** One round trip locks the product, and one sends all writes. */
+  /** One round trip reads the product, and one sends all writes. */
   private static final int ROUND_TRIPS_PER_ORDER = 2;
 
   private static final String PRODUCT_LOCK_WAITERS_SQL =
       """
       SELECT COUNT(*) FROM pg_stat_activity
       WHERE datname = current_database() AND wait_event_type = 'Lock'
-      AND query LIKE '%FROM product WHERE sku = $1% FOR UPDATE'""";
+      AND query LIKE '%UPDATE product SET available%'""";
 
   private final String id = UUID.randomUUID().toString();
   private final TestBed bed;
