@@ -20,7 +20,7 @@ import org.justonce.platform.NodeSingleton;
 public class ProductTurns {
 
   /** While one order commits, the next ones have already sent their statements. */
-  static final int ORDERS_PER_PRODUCT = 3;
+  static final int ORDERS_PER_PRODUCT = 5;
 
   /** After this wait an order goes on without a turn, and the database's lock timeout applies. */
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(1);

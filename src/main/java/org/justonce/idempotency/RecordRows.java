@@ -64,7 +64,10 @@ final class RecordRows {
       KeyClaim claim,
       List<SqlChange> postponedWrites) {
     List<SqlChange> changes = new ArrayList<>(postponedWrites);
+    // A claim that has its row's lock goes first, so that the writes hold their locks less long.
+    int position = claim.isLeased() ? changes.size() : 0;
     changes.add(
+        position,
         SqlChange.of(
             """
         UPDATE idempotency_record
@@ -80,7 +83,7 @@ final class RecordRows {
             record.id().key(),
             claim.owner()));
     try {
-      return database.executeTogether(changes) == 1;
+      return database.executeAndCountEach(changes)[position] == 1;
     } catch (PersistenceException e) {
       throw postponedWrites.isEmpty() ? e : new OperationNotWrittenException(e);
     }

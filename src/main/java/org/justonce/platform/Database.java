@@ -170,6 +170,12 @@ public class Database extends DatabaseSql {
    * @throws PersistenceException when the database fails; what came before may be done
    */
   public int executeTogether(List<SqlChange> changes) {
+    int[] rows = executeAndCountEach(changes);
+    return rows.length == 0 ? 0 : rows[rows.length - 1];
+  }
+
+  /** As {@link #executeTogether}, but returns how many rows each statement has changed. */
+  public int[] executeAndCountEach(List<SqlChange> changes) {
     return run(connection -> dialect(connection).executeTogether(connection, changes));
   }
 

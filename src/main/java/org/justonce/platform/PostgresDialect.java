@@ -111,14 +111,16 @@ class PostgresDialect extends SqlDialect {
 
   /** One round trip: the driver sends the statements together. */
   @Override
-  int executeTogether(Connection connection, List<SqlChange> changes) throws SQLException {
+  int[] executeTogether(Connection connection, List<SqlChange> changes) throws SQLException {
     SqlChange all = changes.size() == 1 ? changes.get(0) : inARow(changes);
     try (var statement = connection.prepareStatement(all.sql())) {
       bind(statement, all.values().toArray()).execute();
-      for (int result = 1; result < changes.size(); result++) {
+      int[] rows = new int[changes.size()];
+      for (int i = 0; i < rows.length; i++) {
+        rows[i] = statement.getUpdateCount();
         statement.getMoreResults();
       }
-      return statement.getUpdateCount();
+      return rows;
     }
   }
 

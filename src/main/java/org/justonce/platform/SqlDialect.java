@@ -183,12 +183,12 @@ public abstract class SqlDialect {
     return "VALUES (" + now() + ")";
   }
 
-  /** As {@link Database#executeTogether}. */
-  int executeTogether(Connection connection, List<SqlChange> changes) throws SQLException {
-    int rows = 0;
-    for (SqlChange change : changes) {
-      try (var statement = connection.prepareStatement(change.sql())) {
-        rows = bind(statement, change.values().toArray()).executeUpdate();
+  /** As {@link Database#executeAndCountEach}. */
+  int[] executeTogether(Connection connection, List<SqlChange> changes) throws SQLException {
+    int[] rows = new int[changes.size()];
+    for (int i = 0; i < rows.length; i++) {
+      try (var statement = connection.prepareStatement(changes.get(i).sql())) {
+        rows[i] = bind(statement, changes.get(i).values().toArray()).executeUpdate();
       }
     }
     return rows;

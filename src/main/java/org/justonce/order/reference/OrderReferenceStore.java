@@ -24,6 +24,12 @@ public class OrderReferenceStore {
           "SELECT order_id FROM order_reference WHERE tenant = ? AND reference = ? AND attempt = 1",
           row -> row.getString(1));
 
+  /** Without the sort and the limit, PostgreSQL would plan this query anew for each order. */
+  private static final String ANY_PAYMENT =
+      """
+      SELECT claimed_order_id FROM payment WHERE claimed_order_id BETWEEN ? AND ?
+      ORDER BY claimed_order_id FETCH FIRST ROW ONLY""";
+
   @PersistenceContext(unitName = "justonce")
   private EntityManager entityManager;
 
@@ -96,7 +102,7 @@ public class OrderReferenceStore {
             reference,
             newest.map(OrderReference::attempt).orElse(0) + 1,
             orderId),
-        "SELECT 1 FROM payment WHERE claimed_order_id BETWEEN ? AND ?",
+        ANY_PAYMENT,
         orderId,
         OrderIds.lastAttempt(orderId));
   }
