@@ -105,6 +105,8 @@ class OrderServiceTest {
   @Test
   void rejectedOrdersLeaveTheirReferenceFree() {
     assertThat(threads.race(CALLERS, () -> place(9, sku))).containsOnly("insufficient-inventory");
+    assertThat(shop.queryStrings("SELECT order_id FROM order_reference WHERE reference = ?", sku))
+        .isEmpty();
     assertThat(place(8, sku)).isEqualTo("Placed");
   }
 

@@ -106,7 +106,7 @@ final class Shop {
             WITH placed AS (
               INSERT INTO customer_order
                 (id, tenant, status, currency, total_minor, last_sequence, version, created_at, expires_at)
-              SELECT gen_random_uuid()::text, '%1$s', 'INVENTORY_RESERVED', 'EUR', 100, 1, 1, now(), now() + interval '1 day'
+              SELECT gen_random_uuid()::text, '%1$s', 'INVENTORY_RESERVED', 'EUR', 100, 1, 1, clock_timestamp() - interval '1 day', now() + interval '1 day'
               FROM generate_series(1, %2$d) RETURNING id)
             INSERT INTO order_line (order_id, line_number, sku, quantity, unit_price_minor)
             SELECT id, 1, '%1$s-' || to_char(floor(random() * %3$d), 'FM00'), 1, 100 FROM placed"""

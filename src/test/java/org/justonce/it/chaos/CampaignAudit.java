@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.justonce.it.rig.JdbcRows;
 import org.justonce.it.rig.Rows;
 
 /**
@@ -259,6 +260,19 @@ final class CampaignAudit {
           }
         });
     check("stock adds up", pieces.size(), breaches);
+    // Derby, whose rows are read over HTTP, keeps no count.
+    if (rows instanceof JdbcRows) {
+      check("reserved units are counted", pieces.size(), miscountedProducts());
+    }
+  }
+
+  private List<String> miscountedProducts() {
+    return rows.run(
+        """
+        SELECT sku FROM product p
+        WHERE ordered + (SELECT COALESCE(SUM(units), 0) FROM reserved_units r WHERE r.sku = p.sku)
+          <> (SELECT COALESCE(SUM(quantity), 0) FROM order_line l JOIN customer_order o ON o.id = l.order_id
+              WHERE l.sku = p.sku AND o.status = 'INVENTORY_RESERVED')""");
   }
 
   private void nothingStuck() {

@@ -92,7 +92,7 @@ record PendingOrder(PlainOrder order, int remainingStock) {
         "UPDATE product SET available = ? WHERE sku = ?", remainingStock, order.sku());
   }
 
-  /** Returns the INSERT statements of the order and its line. */
+  /** Returns the INSERT statements of the order and its line, which skip Justonce's trigger. */
   List<SqlWrite> inserts(Object tenant) {
     return List.of(
         SqlWrite.of(
@@ -111,8 +111,8 @@ record PendingOrder(PlainOrder order, int remainingStock) {
             order.expiresAt()),
         SqlWrite.of(
             """
-            INSERT INTO order_line (order_id, line_number, sku, quantity, unit_price_minor)
-            VALUES (?, 1, ?, ?, ?)""",
+            INSERT INTO order_line (order_id, line_number, sku, quantity, unit_price_minor, is_counted)
+            VALUES (?, 1, ?, ?, ?, 1)""",
             order.id(),
             order.sku(),
             order.quantity(),
