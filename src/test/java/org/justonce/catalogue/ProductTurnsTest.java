@@ -21,16 +21,17 @@ class ProductTurnsTest {
 
   private static final Product HOT = new Product("hot", "EUR", 100, 10);
 
-  private final ThreadLocal<FakeTransactionRegistry> current = new ThreadLocal<>();
+  private static final ThreadLocal<FakeTransactionRegistry> CURRENT = new ThreadLocal<>();
+
   private final TransactionSynchronizationRegistry registry =
       Proxies.of(
           TransactionSynchronizationRegistry.class,
-          (proxy, method, arguments) -> method.invoke(current.get(), arguments));
+          (proxy, method, arguments) -> method.invoke(CURRENT.get(), arguments));
 
   private ProductTurns turns = new ProductTurns(registry, Duration.ofHours(1));
 
   private FakeTransactionRegistry order(FakeTransactionRegistry transaction, Product product) {
-    current.set(transaction);
+    CURRENT.set(transaction);
     turns.await(List.of(product));
     return transaction;
   }
