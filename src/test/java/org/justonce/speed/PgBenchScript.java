@@ -15,7 +15,6 @@ import org.justonce.it.rig.SentStatement;
 final class PgBenchScript {
 
   private static final Pattern PARAMETER = Pattern.compile("\\$(\\d+)");
-  private static final Pattern STOCK = Pattern.compile("SET available = \\$\\d+");
   private static final Pattern EVENT =
       Pattern.compile("INSERT INTO outbox \\(([^)]+)\\) VALUES \\(\\$(\\d+)");
   private static final Pattern TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d.*");
@@ -64,14 +63,14 @@ final class PgBenchScript {
 
   private String withOwnValues(SentStatement sent) {
     List<String> values = new ArrayList<>(sent.values());
-    Matcher event = EVENT.matcher(sent.sql());
+    String sql = sent.sql();
+    Matcher event = EVENT.matcher(sql);
     if (event.find()) {
+      sql = sql.replace("claimed_by", "sent_at");
       countAsSent(List.of(event.group(1).split(", ")), Integer.parseInt(event.group(2)), values);
     }
     return PARAMETER
-        .matcher(
-            // the server computes it from the row that it has locked
-            STOCK.matcher(sent.sql()).replaceFirst("SET available = available - 1"))
+        .matcher(sql)
         .replaceAll(
             found ->
                 Matcher.quoteReplacement(
@@ -81,7 +80,7 @@ final class PgBenchScript {
   /** The relay of the server would have work otherwise, which is no part of the statements. */
   private static void countAsSent(List<String> columns, int firstParameter, List<String> values) {
     List<String> ofEvent = values.subList(firstParameter - 1, values.size());
-    ofEvent.set(columns.indexOf("sent_at"), ofEvent.get(columns.indexOf("created_at")));
+    ofEvent.set(columns.indexOf("claimed_by"), ofEvent.get(columns.indexOf("created_at")));
   }
 
   private String expression(String value) {
