@@ -1,6 +1,7 @@
 package org.justonce.catalogue;
 
 import java.time.Duration;
+import java.util.Collections;
 import org.justonce.platform.Transactions;
 
 /** The catalogue's services for tests without a server. They join the caller's transaction. */
@@ -11,8 +12,14 @@ public record TestedCatalogue(
     this(
         new Catalogue(transactions.entityManager, transactions.database, levels),
         new Inventory(transactions.database),
-        new ProductTurns(transactions.registry, Duration.ofSeconds(1)),
+        new ProductTurns(transactions.registry, Duration.ofMinutes(5)),
         new ProductBatchWriter(transactions.database));
+  }
+
+  /** Takes all turns for the product, until the caller's transaction ends. */
+  public void takeAllTurns(String sku) {
+    turns.await(
+        Collections.nCopies(ProductTurns.ORDERS_PER_PRODUCT, new Product(sku, "EUR", 1, 1)));
   }
 
   public static ProductQueries queries(Transactions transactions, StockLevels levels) {

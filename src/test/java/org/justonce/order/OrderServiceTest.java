@@ -6,6 +6,7 @@ import static org.justonce.order.TestedOrders.TENANT;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -100,6 +101,25 @@ class OrderServiceTest {
     assertThat(threads.race(CALLERS, () -> place(8, sku)))
         .containsOnly("Placed", "PlacedBefore")
         .containsOnlyOnce("Placed");
+  }
+
+  @Test
+  void aRejectionDoesNotWaitForATurnAtItsProduct() {
+    Callable<PlaceResult> tooLargeOrder =
+        () ->
+            shop.transactions.commit(
+                () -> {
+                  shop.transactions.postponedChanges.expect();
+                  return shop.orders.placeLast(
+                      TENANT, TestedOrders.placeOrderCommand(sku, 9, sku, false));
+                });
+    PlaceResult result =
+        shop.transactions.commit(
+            () -> {
+              shop.stock.takeAllTurns(sku);
+              return Rivals.result(threads.start(tooLargeOrder));
+            });
+    assertThat(result).isInstanceOf(PlaceResult.Refused.class);
   }
 
   @Test

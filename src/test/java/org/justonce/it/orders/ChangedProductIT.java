@@ -40,13 +40,17 @@ class ChangedProductIT {
   }
 
   private Answer orderDuring(Runnable change) {
+    return startOrderDuring(change).join();
+  }
+
+  private CompletableFuture<Answer> startOrderDuring(Runnable change) {
     try (Gate gate = bed.gate()) {
       CompletableFuture<Answer> response =
           order(app).pausing("after-effect", gate.file()).sendAsync();
       await().until(() -> app.inside("after-effect", id) == 1);
       change.run();
       gate.open();
-      return response.join();
+      return response;
     }
   }
 
@@ -138,6 +142,42 @@ class ChangedProductIT {
     assertThat(ordersWithTheReference()).isZero();
 
     assertStored(order(app).send().assertStatus(201));
+    assertThat(product.level()).containsExactly(0, 1, 0);
+  }
+
+  @Test
+  void anOrderReplaysTheTwinThatFinishedBetweenItsAttempts() {
+    try (SecondClaimPause pause = SecondClaimPause.forKey(app.rows(), id)) {
+      CompletableFuture<Answer> first = startOrderDuring(() -> product.setPrice(250));
+      await().until(pause::isReached);
+      Answer twin = order(otherNode).send().assertStatus(201);
+      pause.resume();
+
+      assertThat(first.join().assertStatus(201).isReplay()).isTrue();
+      assertThat(first.join().text()).isEqualTo(twin.text());
+      assertThat(first.join().headers("ETag")).isEqualTo(twin.headers("ETag"));
+      assertStored(twin);
+    }
+    assertThat(product.level()).containsExactly(0, 1, 0);
+  }
+
+  @Test
+  void anOrderYieldsToTheTwinThatTookItsKeyBetweenItsAttempts() {
+    try (SecondClaimPause pause = SecondClaimPause.forKey(app.rows(), id);
+        Gate twinGate = bed.gate()) {
+      CompletableFuture<Answer> first = startOrderDuring(() -> product.setPrice(250));
+      await().until(pause::isReached);
+      CompletableFuture<Answer> twin =
+          order(otherNode).pausing("after-claim", twinGate.file()).sendAsync();
+      await().until(() -> otherNode.inside("after-claim", id) == 1);
+      pause.resume();
+
+      assertThat(first.join().summary()).isEqualTo("409 idempotency-request-in-progress");
+      assertThat(first.join().json().getString("keyAction")).isEqualTo("reuse");
+      assertThat(first.join().header("Location")).isEmpty();
+      twinGate.open();
+      assertStored(twin.join().assertStatus(201));
+    }
     assertThat(product.level()).containsExactly(0, 1, 0);
   }
 
