@@ -30,6 +30,7 @@ import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
+import org.justonce.platform.Rivals;
 
 /**
  * Tests load shedding while the test blocks requests with database locks. It uses the shipped WAR,
@@ -176,9 +177,15 @@ class OverloadIT {
       }
       lockHolder.rollback();
 
-      assertThat(pendingResponses)
-          .map(response -> response.get().summary())
-          .contains("201", "503 overloaded");
+      List<Answer> responses = pendingResponses.stream().map(Rivals::result).toList();
+      assertThat(responses).map(Answer::status).containsOnly(201, 503);
+      // The API key is cached for three seconds. A later request already needs a connection for it.
+      assertThat(responses)
+          .filteredOn(response -> response.status() == 503)
+          .map(response -> response.code() + ": " + response.json().getString("detail"))
+          .isSubsetOf(
+              "overloaded: No database connection is free.",
+              "idempotency-unavailable: The API key cannot be checked.");
       assertThat(server.log()).doesNotContain("Refusing protected operations");
     }
   }

@@ -1,0 +1,54 @@
+package org.justonce.idempotency;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import jakarta.persistence.PersistenceException;
+import jakarta.transaction.UserTransaction;
+import java.lang.reflect.Field;
+import java.sql.SQLException;
+import java.time.Duration;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.platform.Database;
+import org.justonce.platform.ProblemException;
+import org.justonce.platform.Proxies;
+
+/** Tests what a caller is told when the claim of its key gets no database connection. */
+class CallTransactionTest {
+
+  private final CallTransaction transaction = new CallTransaction();
+
+  private void inject(String name, Object value) throws ReflectiveOperationException {
+    Field field = CallTransaction.class.getDeclaredField(name);
+    field.setAccessible(true);
+    field.set(transaction, value);
+  }
+
+  /** These are the messages of Open Liberty, WildFly and Payara. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "com.ibm.websphere.ce.j2c.ConnectionWaitTimeoutException: Connection not available",
+        "IJ000655: No managed connections available within configured blocking timeout",
+        "In-use connections equal max-pool-size and expired max-wait-time."
+      })
+  void anExhaustedPoolIsAnOverload(String message) throws ReflectiveOperationException {
+    inject("transaction", Proxies.of(UserTransaction.class, (proxy, method, arguments) -> null));
+    inject("database", new Database());
+    inject(
+        "store",
+        Proxies.of(
+            IdempotencyStore.class,
+            (proxy, method, arguments) -> {
+              throw new PersistenceException(new SQLException(message));
+            }));
+    KeyClaim claim = KeyClaim.of(new RecordId("acme", "key"), null, null, Duration.ofDays(1));
+
+    assertThatThrownBy(() -> transaction.claim(claim, false))
+        .isInstanceOfSatisfying(
+            ProblemException.class,
+            rejection ->
+                assertThat(rejection.problem().type()).isEqualTo(IdempotencyProblem.OVERLOADED));
+  }
+}
