@@ -47,6 +47,7 @@ public final class AppServer implements AutoCloseable {
   private final HttpClient http;
   private Process process;
   private long failuresBefore;
+  private int consoleLengthBefore;
 
   private AppServer(ServerSetup setup, ServerHome folder) {
     this.setup = setup;
@@ -91,6 +92,7 @@ public final class AppServer implements AutoCloseable {
           .until(() -> Ports.isFree(setup.httpPort()));
     }
     failuresBefore = failures();
+    consoleLengthBefore = Files.exists(folder.consoleLog()) ? console().length() : 0;
     List<String> command =
         new ArrayList<>(setup.disk().map(SmallDisk::commandPrefix).orElse(List.of()));
     command.addAll(List.of("/bin/sh", "-c", ENDING_WITH_THE_TESTS));
@@ -190,6 +192,11 @@ public final class AppServer implements AutoCloseable {
   public String log() {
     return UncheckedIo.get(
         () -> Files.exists(folder.serverLog()) ? Files.readString(folder.serverLog()) : "");
+  }
+
+  /** As {@link #log}, without delay. Payara writes its log file in the background. */
+  String immediateLog() {
+    return folder instanceof PayaraHome ? console().substring(consoleLengthBefore) : log();
   }
 
   /** The file that the server has logged to since its last start, also on a disk of its own. */

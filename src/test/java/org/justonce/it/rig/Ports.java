@@ -17,7 +17,10 @@ public final class Ports {
 
   private static final int LOWEST = 12_000;
   private static final int HIGHEST = 32_000;
-  private static final int BLOCK = 400;
+
+  /** A run never reuses a port, and the proof tier takes more than 400. */
+  private static final int BLOCK = 1_000;
+
   private static final Set<Integer> WELL_KNOWN = Set.of(18_080, 28_080);
 
   private static final ServerSocket BLOCK_OF_THIS_RUN = takeBlock();
