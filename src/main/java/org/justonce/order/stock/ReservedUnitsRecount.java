@@ -9,6 +9,7 @@ import java.util.List;
 import org.justonce.application.job.JobSchedule;
 import org.justonce.platform.Database;
 import org.justonce.platform.Log;
+import org.justonce.platform.WakeUp;
 
 /**
  * Corrects PostgreSQL's count of reserved units from the order lines (ADR 44). The count misses
@@ -44,15 +45,17 @@ public class ReservedUnitsRecount {
 
   /** Static, so that the job calls the CDI proxy {@code recount}, which begins the transaction. */
   static void schedule(@Observes JobSchedule jobs, ReservedUnitsRecount recount) {
+    WakeUp atStart = new WakeUp();
+    atStart.now();
     jobs.every(
-        Duration.ofMinutes(10),
-        "Recount of reserved units",
-        () -> {
-          int corrected = recount.run().size();
-          if (corrected > 0) {
-            LOG.warn("The reserved units of " + corrected + " products have been corrected.");
-          }
-        });
+        Duration.ofMinutes(10), "Recount of reserved units", () -> log(recount.run()), atStart);
+  }
+
+  private static void log(List<String> skus) {
+    if (!skus.isEmpty()) {
+      LOG.warn(
+          "The reserved units of these products have been corrected: " + String.join(", ", skus));
+    }
   }
 
   /**

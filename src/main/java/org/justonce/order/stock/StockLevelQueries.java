@@ -97,7 +97,9 @@ public class StockLevelQueries implements StockLevels {
     }
     Map<String, StockLevel> levels = new HashMap<>();
     for (Object[] row : rows(query)) {
-      levels.put((String) row[0], level(number(row[1]), number(row[2]), row[3]));
+      // Until the next recount, an order line that was changed by SQL can make the count negative.
+      long reserved = Math.max(0, number(row[2]));
+      levels.put((String) row[0], level(number(row[1]), reserved, row[3]));
     }
     return levels;
   }

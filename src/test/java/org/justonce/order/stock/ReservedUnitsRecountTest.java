@@ -59,6 +59,18 @@ class ReservedUnitsRecountTest {
   }
 
   @Test
+  void theReservedUnitsAreNeverNegative() {
+    String linesOfTheProduct = " WHERE sku = '" + sku + "'";
+    database.execute("UPDATE order_line SET quantity = 8" + linesOfTheProduct);
+    database.execute(
+        "UPDATE customer_order SET status = 'PAID' WHERE id IN (SELECT order_id FROM order_line"
+            + linesOfTheProduct
+            + ")");
+
+    assertThat(reservedUnits()).isZero();
+  }
+
+  @Test
   void anOrderAndASecondRecountDuringARecountAreCountedOnce() {
     database.execute("DELETE FROM order_line WHERE quantity = 2 AND sku = '" + sku + "'");
 
