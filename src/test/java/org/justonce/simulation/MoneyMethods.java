@@ -55,6 +55,7 @@ final class MoneyMethods {
           "MetadataIndex",
           "MetadataIndexing",
           "OrderReferenceStore",
+          "ReservedUnitsRecount",
           "StockLevelQueries",
           "CaptureService.scheduleLookup",
           "OrderService.awaitProvider",
