@@ -169,7 +169,8 @@ class OverloadIT {
       lockHolder.setAutoCommit(false);
       statement.execute("SELECT 1 FROM product FOR UPDATE");
 
-      IntStream.range(0, 52).forEach(i -> sendAsync(orderCall(app.acme(), 0)));
+      // This tenant's API key enters the cache only now, so it stays there for all three seconds.
+      IntStream.range(0, 52).forEach(i -> sendAsync(orderCall(app.globex(), 0)));
       await().until(() -> pendingResponses.stream().anyMatch(Future::isDone));
       // Each probe waits two seconds for a connection, as does the database outage check.
       for (int i = 0; i < 3; i++) {
@@ -178,6 +179,7 @@ class OverloadIT {
       lockHolder.rollback();
 
       List<Answer> responses = pendingResponses.stream().map(Rivals::result).toList();
+      assertThat(responses).map(Answer::summary).contains("201", "503 overloaded");
       assertThat(responses).map(Answer::status).containsOnly(201, 503);
       // The API key is cached for three seconds. A later request already needs a connection for it.
       assertThat(responses)

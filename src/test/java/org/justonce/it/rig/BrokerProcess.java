@@ -280,7 +280,7 @@ public final class BrokerProcess implements AutoCloseable {
                     .redirectErrorStream(true)
                     .redirectOutput(folder.resolve("console.log").toFile())
                     .start());
-    await("the broker").atMost(AppServer.START).until(this::isReady);
+    await("the broker").until(this::isReady);
     return this;
   }
 
