@@ -6,7 +6,7 @@
 
   <groupId>org.justonce</groupId>
   <artifactId>justonce</artifactId>
-  <version>1.2.0</version>
+  <version>1.3.0</version>
   <packaging>war</packaging>
   <name>Justonce</name>
   <description>Orders and payments in which every business effect happens exactly once.</description>
