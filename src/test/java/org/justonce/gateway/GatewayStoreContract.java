@@ -2,7 +2,6 @@ package org.justonce.gateway;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.List;
@@ -17,6 +16,7 @@ import org.justonce.idempotency.IdempotencyStore.ClaimResult;
 import org.justonce.idempotency.KeyClaim;
 import org.justonce.idempotency.RecordId;
 import org.justonce.idempotency.StoredAnswer;
+import org.justonce.platform.Lifetime;
 import org.justonce.platform.Rivals;
 
 /**
@@ -127,10 +127,14 @@ abstract class GatewayStoreContract {
 
   @Test
   void aLeaseEndsByItself() {
-    store().claim(claim(key, REQUEST, ONE_SECOND, ONE_HOUR));
-    await()
-        .atMost(Duration.ofMinutes(1))
-        .until(() -> store().claim(claim(key, REQUEST)).equals(CLAIMED));
+    RecordId leasedForAnHour = new RecordId("globex", key.key());
+    assertThat(store().claim(claim(leasedForAnHour, REQUEST))).isEqualTo(CLAIMED);
+    Lifetime lease = Lifetime.startingNow(ONE_SECOND);
+    assertThat(store().claim(claim(key, REQUEST, ONE_SECOND, ONE_HOUR))).isEqualTo(CLAIMED);
+
+    lease.awaitEnd(() -> store().claim(claim(key, REQUEST)).equals(CLAIMED));
+
+    assertThat(store().claim(claim(leasedForAnHour, REQUEST))).isEqualTo(RUNNING);
   }
 
   @Test
@@ -191,9 +195,10 @@ abstract class GatewayStoreContract {
   @Test
   void aKeyCanBeUsedAgainAfterItsTombstoneExpires() {
     store = open(ONE_SECOND);
+    Lifetime retentionAndTombstone = Lifetime.startingNow(ONE_SECOND.plus(ONE_SECOND));
     completeAndAwaitExpiry();
     KeyClaim newClaim = claim(key, OTHER_REQUEST).takingNothingOver();
-    await().atMost(Duration.ofMinutes(1)).until(() -> store().claim(newClaim).equals(CLAIMED));
+    retentionAndTombstone.awaitEnd(() -> store().claim(newClaim).equals(CLAIMED));
     assertThat(store().complete(newClaim, response("anew"))).isTrue();
     assertThat(replayedBody(store(), key)).isEqualTo("anew");
   }
@@ -201,8 +206,9 @@ abstract class GatewayStoreContract {
   private void completeAndAwaitExpiry() {
     KeyClaim owner = claim(key, REQUEST, ONE_HOUR, ONE_SECOND);
     store().claim(owner);
+    Lifetime retention = Lifetime.startingNow(ONE_SECOND);
     assertThat(store().complete(owner, response("soon gone"))).isTrue();
-    await().atMost(Duration.ofMinutes(1)).until(() -> store().find(key).isEmpty());
+    retention.awaitEnd(() -> store().find(key).isEmpty());
   }
 
   private KeyClaim claimKey() {

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.justonce.platform.CallerTenant;
+import org.justonce.platform.Lifetime;
 import org.justonce.platform.Proxies;
 
 class WaitingCallersTest {
@@ -73,7 +74,9 @@ class WaitingCallersTest {
   @Test
   void aPatienceEndsThoughItsTwinDoesNot() {
     HttpServletRequest request = preferring("wait=600");
+    Lifetime wait = Lifetime.startingNow(Duration.ofSeconds(1));
     assertThat(waitsInVain(new WaitingCallers(1, Duration.ofSeconds(1)), request)).isTrue();
+    wait.assertIsOver();
     assertThat(Patience.waitedSeconds(request)).hasValue(1);
   }
 

@@ -1,7 +1,6 @@
 package org.justonce.messaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -13,6 +12,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.justonce.messaging.OutboxClaims.Claimed;
+import org.justonce.platform.Lifetime;
 import org.justonce.platform.Rivals;
 import org.justonce.platform.TestDatabase;
 
@@ -143,11 +143,10 @@ abstract class OutboxClaimsContract {
   @Test
   void aClaimThatIsOverGoesToWhoeverComesNextAndItsOldOwnerCannotGiveItBack() {
     outbox.append("e1", "a", 1);
+    Lifetime claim = Lifetime.startingNow(SHORTEST);
     Claimed old = outbox.claim("old", SHORTEST, OutboxClaims.START, MANY);
-    await()
-        .until(
-            () -> outbox.claimed("next", LONG, MANY),
-            taken -> taken.equals(List.of(List.of("e1"))));
+    assertThat(all(old)).extracting(WaitingEvent::id).containsExactly("e1");
+    claim.awaitEnd(() -> outbox.claimed("next", LONG, MANY).equals(List.of(List.of("e1"))));
     outbox.release("old", all(old));
     assertThat(outbox.claimed("third", LONG, MANY)).isEmpty();
   }
@@ -156,8 +155,9 @@ abstract class OutboxClaimsContract {
   void whatAnOldOwnerHasSentIsSentWhoeverHasTheClaim() {
     outbox.append("e1", "a", 1);
     outbox.append("e2", "a", 2);
+    Lifetime claim = Lifetime.startingNow(SHORTEST);
     Claimed old = outbox.claim("old", SHORTEST, OutboxClaims.START, MANY);
-    await().until(() -> !outbox.claimed("next", LONG, MANY).isEmpty());
+    claim.awaitEnd(() -> !outbox.claimed("next", LONG, MANY).isEmpty());
     outbox.markSent(all(old).subList(0, 1));
     assertThat(outbox.claimed("third", LONG, MANY)).containsExactly(List.of("e2"));
   }

@@ -1,12 +1,12 @@
 package org.justonce.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.justonce.platform.Lifetime;
 
 class FailedLoginsTest {
 
@@ -66,9 +66,23 @@ class FailedLoginsTest {
 
   @Test
   void theTimeBeginsWithTheFirstFailureAndEnds() {
+    logins.failed(ADDRESS, "first");
     FailedLogins brief = logins(1, Duration.ofSeconds(1));
+    Lifetime lockout = Lifetime.startingNow(Duration.ofSeconds(1));
     brief.failed(ADDRESS, "bad");
-    await().until(() -> brief.secondsToWait(ADDRESS, "any").isEmpty());
+
+    lockout.awaitEnd(
+        () -> {
+          boolean hasEnded = brief.secondsToWait(ADDRESS, "any").isEmpty();
+          // If later failures prolonged the lockout, it would never end.
+          brief.failed(ADDRESS, "bad");
+          return hasEnded;
+        });
+
+    fail(ADDRESS, MOST - 1);
+    assertThat(logins.secondsToWait(ADDRESS, "any").orElseThrow())
+        .as("what is left of ten minutes, at least a second after the first failure")
+        .isBetween(1, 599);
   }
 
   @ParameterizedTest
