@@ -1,6 +1,7 @@
 package org.justonce.demo;
 
 import jakarta.json.JsonObject;
+import java.io.PrintStream;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -18,6 +19,7 @@ final class Api {
 
   static final String SHOP_API_KEY = "demo-key-a";
   static final String OPERATOR_API_KEY = "demo-key-ops";
+  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
   private static final Pattern NEXT_PAGE = Pattern.compile("<([^>]+)>; rel=\"next\"");
 
   /** The timeout is long, since the demo would count an automatic retry as an extra duplicate. */
@@ -30,21 +32,14 @@ final class Api {
     this.server = server;
   }
 
-  /** Waits for a server that is still starting. */
-  static Api connect(URI server) {
-    JustonceClient probe = JustonceClient.builder().deadline(Duration.ofSeconds(5)).build();
-    HttpRequest readinessRequest = HttpRequest.newBuilder(server.resolve("/health/ready")).build();
-    Wait.until(
-        "Justonce to be ready at " + server,
-        () -> {
-          Outcome outcome = probe.send(readinessRequest);
-          if (outcome.response().isEmpty() && !Ports.isOpen(server)) {
-            throw new DemoException(
-                "No server listens at " + server + ". Start it with ./mvnw liberty:run first.");
-          }
-          return outcome.kind() == Outcome.Kind.DONE;
-        });
-    return new Api(server);
+  /** Waits for a server that is still starting, and checks that it accepts the shop's API key. */
+  static Api connect(URI server, Duration listenTimeout, PrintStream out) {
+    ServerWait wait = new ServerWait(server, listenTimeout, PROBE_TIMEOUT, out, System::nanoTime);
+    Wait.withoutTimeout(wait::isReady);
+    Api api = new Api(server);
+    api.requireSuccess(
+        api.client.send(api.request(SHOP_API_KEY, "GET", "products", "")), "products");
+    return api;
   }
 
   /** Sends a command of the shop under an idempotency key. */
@@ -96,7 +91,11 @@ final class Api {
     int status = outcome.response().map(HttpResponse::statusCode).orElse(0);
     if (status == 401) {
       throw new DemoException(
-          "The server at " + server + " does not take the API keys of the development data.");
+          "Justonce at "
+              + server
+              + " rejects a development API key. If it is another installation, stop it and run"
+              + " ./mvnw liberty:run. If the key was revoked, stop the server and delete .data/"
+              + " to start afresh.");
     }
     if (outcome.kind() != Outcome.Kind.DONE) {
       throw new DemoException("The call of " + path + " failed: " + outcome + " " + outcome.text());

@@ -21,8 +21,16 @@ final class CardProvider implements AutoCloseable {
 
   CardProvider(Addresses addresses) {
     address = addresses.provider();
-    startedHere =
-        Ports.isOpen(address) ? Optional.empty() : Optional.of(startTestProvider(addresses));
+    startedHere = isRunning() ? Optional.empty() : Optional.of(startTestProvider(addresses));
+  }
+
+  /** Whether the test provider listens at its address, rather than nothing or another program. */
+  private boolean isRunning() {
+    try {
+      return send(request("/"), 200).contains("Test provider");
+    } catch (DemoException e) {
+      return false;
+    }
   }
 
   static TestProvider startTestProvider(Addresses addresses) {
@@ -35,8 +43,11 @@ final class CardProvider implements AutoCloseable {
           addresses.dataFolder().resolve("test-provider"));
     } catch (BindException e) {
       throw new DemoException(
-          "The test provider needs port %d, which is taken. Is the shop or the demo running already?"
-              .formatted(port),
+          "The test provider needs port "
+              + port
+              + ", which is taken. Stop the shop, demo or other program that has it, or set"
+              + " DEMO_PROVIDER_PORT: "
+              + ServerWait.PORT_ADVICE,
           e);
     } catch (IOException e) {
       throw new DemoException("The test provider cannot start: " + e.getMessage(), e);

@@ -1,6 +1,7 @@
 package org.justonce.demo;
 
 import java.io.PrintStream;
+import java.time.Duration;
 import java.util.Map;
 
 /** The demo's main class. Runs the {@link Scenario}, checks the totals, and prints a report. */
@@ -21,7 +22,7 @@ public final class Demo {
   static int run(Map<String, String> environment, PrintStream out) {
     try {
       Addresses addresses = Addresses.of(environment);
-      Api api = Api.connect(addresses.server());
+      Api api = Api.connect(addresses.server(), Duration.ZERO, out);
       try (Broker broker = new Broker(addresses);
           CardProvider cardProvider = new CardProvider(addresses)) {
         Report report = new Report(out);

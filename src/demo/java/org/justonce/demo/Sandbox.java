@@ -3,6 +3,7 @@ package org.justonce.demo;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.BindException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
@@ -20,6 +21,9 @@ import org.justonce.demo.web.WebServer;
 public final class Sandbox implements AutoCloseable {
 
   private static final int INITIAL_STOCK = 100;
+
+  /** The first {@code liberty:run} downloads about 400 MB before it listens. */
+  private static final Duration LISTEN_TIMEOUT = Duration.ofHours(1);
 
   private final TestProvider provider;
   private final WebServer shop;
@@ -40,15 +44,15 @@ public final class Sandbox implements AutoCloseable {
     new CountDownLatch(1).await();
   }
 
-  /** Waits for Justonce, however long its first start takes, and returns when the shop is open. */
+  /** Takes both ports, waits for Justonce, and returns when the shop is open. */
   public static Sandbox start(Map<String, String> environment, PrintStream out) {
     Addresses addresses = Addresses.of(environment);
     TestProvider provider = CardProvider.startTestProvider(addresses);
+    WebServer shop = null;
     try {
-      out.println("Waiting for Justonce at " + addresses.server() + " (./mvnw liberty:run).");
-      Wait.withoutTimeout(() -> Ports.isOpen(addresses.server()));
-      addMissingProducts(Api.connect(addresses.server()));
-      WebServer shop = startShop(addresses);
+      shop = listen(addresses.shop().getPort());
+      addMissingProducts(Api.connect(addresses.server(), LISTEN_TIMEOUT, out));
+      startShop(shop, addresses);
       out.printf(
           """
           Example shop   %s/
@@ -59,6 +63,9 @@ public final class Sandbox implements AutoCloseable {
           shop.address(), provider.address(), addresses.server(), Api.OPERATOR_API_KEY);
       return new Sandbox(provider, shop);
     } catch (RuntimeException e) {
+      if (shop != null) {
+        shop.close();
+      }
       provider.close();
       throw e;
     }
@@ -81,8 +88,7 @@ public final class Sandbox implements AutoCloseable {
     }
   }
 
-  private static WebServer startShop(Addresses addresses) {
-    WebServer server = listen(addresses.shop().getPort());
+  private static void startShop(WebServer server, Addresses addresses) {
     try {
       new Shop(
               new Justonce(addresses.server(), Api.SHOP_API_KEY),
@@ -90,9 +96,7 @@ public final class Sandbox implements AutoCloseable {
               server.address(),
               Stream.of(Product.values()).map(product -> product.sku).toList())
           .start(server, addresses.dataFolder().resolve("example-shop"));
-      return server;
     } catch (HttpError e) {
-      server.close();
       throw new DemoException("Its webhook could not be registered: " + e.getMessage(), e);
     }
   }

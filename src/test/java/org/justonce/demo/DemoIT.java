@@ -46,8 +46,10 @@ class DemoIT {
     assertThat(run()).as(output.toString(UTF_8)).isEqualTo(Demo.EXIT_OK);
 
     assertThat(output.toString(UTF_8)).contains("The books agree.");
+    // On a busy machine, the demo may first say that it waits for the server.
+    String report = output.toString(UTF_8).replaceAll("Waiting for Justonce.*\\R", "");
     assertThat(withoutOrderNumbers(Files.readString(Path.of("src/docs/start/demo.md"))))
-        .containsSequence(withoutOrderNumbers(output.toString(UTF_8)));
+        .containsSequence(withoutOrderNumbers(report));
   }
 
   @Test
