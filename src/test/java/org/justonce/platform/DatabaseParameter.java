@@ -13,8 +13,9 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
  * Gives test methods the database that their class names by {@link OnDerby} or its like: one {@link
- * TestDatabase} for a class, or an empty {@link DataSource} for each parameter. JUnit closes the
- * databases; one PostgreSQL server serves the whole run.
+ * TestDatabase} for a class, or a {@link DataSource} for each parameter, which is empty unless it
+ * is {@link Migrated}. JUnit closes the databases; one PostgreSQL server serves all classes of a
+ * JVM.
  *
  * <p>The {@link NodeClock} is behind PostgreSQL and ahead of the others, so a contract meets both.
  */
@@ -53,7 +54,7 @@ class DatabaseParameter implements ParameterResolver, BeforeEachCallback, AfterE
   @Override
   public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
     if (parameter.getParameter().getType() == DataSource.class) {
-      return emptyDatabase(context);
+      return parameter.isAnnotated(Migrated.class) ? withTables(context) : emptyDatabase(context);
     }
     Class<?> owner = context.getRequiredTestClass();
     ExtensionContext ofClass = context;
@@ -125,9 +126,7 @@ class DatabaseParameter implements ParameterResolver, BeforeEachCallback, AfterE
       case "postgresql", "derby" -> server(context).createEmpty();
       case "h2" -> h2(DatabaseServer.newName());
       default ->
-          context
-              .getRoot()
-              .getStore(SPACE)
+          servers(context)
               .computeIfAbsent(kind(context), MySqlServer::new, MySqlServer.class)
               .create(DatabaseServer.newName());
     };
@@ -147,10 +146,13 @@ class DatabaseParameter implements ParameterResolver, BeforeEachCallback, AfterE
     return dataSource;
   }
 
+  /** Surefire runs each class by itself, so the root context would end with each class. */
+  private static ExtensionContext.Store servers(ExtensionContext context) {
+    return context.getStore(ExtensionContext.StoreScope.LAUNCHER_SESSION, SPACE);
+  }
+
   private static DatabaseServer server(ExtensionContext context) {
-    return context
-        .getRoot()
-        .getStore(SPACE)
+    return servers(context)
         .computeIfAbsent(
             kind(context),
             kind -> kind.equals("derby") ? new DerbyServer() : new PostgresServer(),

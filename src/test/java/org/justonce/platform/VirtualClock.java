@@ -8,7 +8,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
-import org.justonce.application.schema.SchemaMigration;
 
 /** Moves the application's clock and the database's forward together. Closing it resets both. */
 public final class VirtualClock implements AutoCloseable {
@@ -21,12 +20,11 @@ public final class VirtualClock implements AutoCloseable {
 
   private final AtomicLong aheadSeconds = new AtomicLong();
 
-  public VirtualClock(DataSource emptyDatabase) {
-    SchemaMigration.migrate(emptyDatabase, false);
+  public VirtualClock(DataSource migratedDatabase) {
     database =
         new TestDatabase(
             rewritingProxy(
-                DataSource.class, emptyDatabase, (connection, sql) -> shiftClockCalls(sql)),
+                DataSource.class, migratedDatabase, (connection, sql) -> shiftClockCalls(sql)),
             "VALUES (0)");
   }
 

@@ -1,6 +1,7 @@
 package org.justonce.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -11,8 +12,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.justonce.platform.Migrated;
 import org.justonce.platform.OnPostgres;
 import org.justonce.platform.SeededClassLoader;
 import org.justonce.platform.SeededEnvironment;
@@ -36,6 +39,7 @@ import org.justonce.provider.reconcile.TestedShop;
  */
 @OnPostgres
 @ExtendWith(SeededClassLoader.class)
+@Tag("landing")
 class SimulationTest {
 
   /** Enough simulated orders to reach every method that moves money. */
@@ -65,9 +69,9 @@ class SimulationTest {
   private Simulation.Gates approvalServices;
 
   @Test
-  void everyRandomRunKeepsTheInvariants(DataSource emptyDatabase) {
+  void everyRandomRunKeepsTheInvariants(@Migrated DataSource database) {
     Map<String, Integer> rowCounts = new TreeMap<>();
-    try (TestedShop testedShop = new TestedShop(SeededEnvironment.wrap(emptyDatabase))) {
+    try (TestedShop testedShop = new TestedShop(SeededEnvironment.wrap(database))) {
       shop = testedShop;
       approvalServices = new Simulation.Gates(shop);
       for (int run = 0; run * Simulation.ORDERS_PER_RUN < ORDERS; run++) {
@@ -86,15 +90,18 @@ class SimulationTest {
       }
     }
     System.out.println(ORDERS + " histories: " + rowCounts);
-    assertThat(ORDERS < DEFAULT_ORDERS ? Set.<String>of() : moneyMethods())
+    assumeTrue(
+        ORDERS >= DEFAULT_ORDERS,
+        "The histories hold, but fewer than " + DEFAULT_ORDERS + " cannot show their coverage");
+    assertThat(moneyMethods())
         .as("methods that move money: make each an action, or declare it harmless in MoneyMethods")
         .filteredOn(method -> !MoneyMethods.BEHIND_SERVICES.contains(method.split("\\.", 2)[0]))
         .isSubsetOf(shop.services.transactions.calledMethods);
   }
 
   @Test
-  void aSeedGivesTheSameHistoryAndRowsAgain(DataSource emptyDatabase) {
-    try (TestedShop testedShop = new TestedShop(SeededEnvironment.wrap(emptyDatabase))) {
+  void aSeedGivesTheSameHistoryAndRowsAgain(@Migrated DataSource database) {
+    try (TestedShop testedShop = new TestedShop(SeededEnvironment.wrap(database))) {
       shop = testedShop;
       approvalServices = new Simulation.Gates(shop);
       List<String> first = traceOf(MIXED_PROVIDERS_SEED);

@@ -27,6 +27,7 @@ import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.RefundOrder;
 import org.justonce.order.value.ResolutionAction;
 import org.justonce.platform.Identifiers;
+import org.justonce.platform.Migrated;
 import org.justonce.platform.OnEachDatabase;
 import org.justonce.platform.OnEachDatabase.AfterDatabase;
 import org.justonce.platform.OnEachDatabase.BeforeDatabase;
@@ -56,8 +57,8 @@ class ApprovalAmountTest {
   }
 
   @BeforeDatabase
-  void createServices(DataSource emptyDatabase) {
-    shop = new TestedShop(emptyDatabase);
+  void createServices(@Migrated DataSource database) {
+    shop = new TestedShop(database);
     services =
         TestedApprovalServices.of(
             shop.services, shop.providers, shop.onDemandLookups, "5 EUR", null);

@@ -45,6 +45,7 @@ import org.justonce.order.value.PlaceOrder;
 import org.justonce.order.value.ResolutionAction;
 import org.justonce.platform.FieldError;
 import org.justonce.platform.Identifiers;
+import org.justonce.platform.Migrated;
 import org.justonce.platform.OnEachDatabase;
 import org.justonce.platform.OnEachDatabase.AfterDatabase;
 import org.justonce.platform.OnEachDatabase.BeforeDatabase;
@@ -75,8 +76,8 @@ class InvoicePaymentsTest {
   private String invoice;
 
   @BeforeDatabase
-  void createServices(DataSource emptyDatabase) {
-    shop = new TestedShop(emptyDatabase);
+  void createServices(@Migrated DataSource database) {
+    shop = new TestedShop(database);
     services =
         TestedApprovalServices.of(
             shop.services, shop.providers, shop.onDemandLookups, "5 EUR", null);

@@ -19,6 +19,7 @@ import org.justonce.order.TestedOrders;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Door;
 import org.justonce.order.value.PaymentFact;
+import org.justonce.platform.Migrated;
 import org.justonce.platform.OnEachDatabase;
 import org.justonce.provider.reconcile.TestedShop;
 
@@ -46,9 +47,9 @@ class ReportAuditTest {
   private ReportAudit audit;
 
   @OnEachDatabase.BeforeDatabase
-  void createShop(DataSource emptyDatabase) {
-    shop = new TestedShop(emptyDatabase);
-    rows = new JdbcRows(emptyDatabase);
+  void createShop(@Migrated DataSource database) {
+    shop = new TestedShop(database);
+    rows = new JdbcRows(database);
   }
 
   @OnEachDatabase.AfterDatabase

@@ -26,6 +26,7 @@ import org.justonce.order.value.PaymentReversalFact;
 import org.justonce.order.value.PaymentReversalFact.Change;
 import org.justonce.order.value.PaymentReversalResult;
 import org.justonce.order.value.PaymentShare;
+import org.justonce.platform.Migrated;
 import org.justonce.platform.OnEachDatabase;
 import org.justonce.platform.VirtualClock;
 import org.justonce.provider.generic.GenericAccount;
@@ -46,8 +47,8 @@ abstract class MoneyFixture {
   final AtomicInteger statements = new AtomicInteger();
 
   @OnEachDatabase.BeforeDatabase
-  void createShop(DataSource emptyDatabase) {
-    shop = new TestedShop(VirtualClock.counting(emptyDatabase, statements));
+  void createShop(@Migrated DataSource database) {
+    shop = new TestedShop(VirtualClock.counting(database, statements));
   }
 
   @OnEachDatabase.AfterDatabase

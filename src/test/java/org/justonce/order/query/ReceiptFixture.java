@@ -18,6 +18,7 @@ import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.PaymentShare;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
+import org.justonce.platform.Migrated;
 import org.justonce.platform.OnEachDatabase;
 import org.justonce.provider.generic.GenericAccount;
 import org.justonce.provider.reconcile.TestedShop;
@@ -43,8 +44,8 @@ abstract class ReceiptFixture {
   String globexOrder;
 
   @OnEachDatabase.BeforeDatabase
-  void createShop(DataSource emptyDatabase) {
-    shop = new TestedShop(emptyDatabase);
+  void createShop(@Migrated DataSource dataSource) {
+    shop = new TestedShop(dataSource);
     services = shop.services;
     database = services.transactions.database;
     report = new ReconciliationReport(services.transactions.entityManager);

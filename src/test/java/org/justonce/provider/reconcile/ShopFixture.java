@@ -2,6 +2,7 @@ package org.justonce.provider.reconcile;
 
 import javax.sql.DataSource;
 import org.junit.jupiter.api.TestInstance;
+import org.justonce.platform.Migrated;
 import org.justonce.platform.OnEachDatabase;
 
 /** The base of tests that run the real services against simulated providers, on each database. */
@@ -12,8 +13,8 @@ abstract class ShopFixture {
   TestedShop shop;
 
   @OnEachDatabase.BeforeDatabase
-  void createShop(DataSource emptyDatabase) {
-    shop = new TestedShop(emptyDatabase);
+  void createShop(@Migrated DataSource database) {
+    shop = new TestedShop(database);
   }
 
   @OnEachDatabase.AfterDatabase

@@ -125,8 +125,8 @@ public final class TestedShop implements AutoCloseable {
   private final PaymentDeliveries deliveries;
   private final EarlyHolds earlyHolds;
 
-  public TestedShop(DataSource emptyDatabase) {
-    clock = new VirtualClock(emptyDatabase);
+  public TestedShop(DataSource migratedDatabase) {
+    clock = new VirtualClock(migratedDatabase);
     services = new TestedOrders(clock.database);
     Transactions container = services.transactions;
     PaymentRequestStore store =

@@ -2,6 +2,7 @@ package org.justonce.simulation.money;
 
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
+import org.justonce.platform.Migrated;
 import org.justonce.platform.OnDerby;
 import org.justonce.provider.reconcile.TestedShop;
 
@@ -9,8 +10,8 @@ import org.justonce.provider.reconcile.TestedShop;
 @OnDerby
 class MoneyOracleDerbyTest {
   @Test
-  void everyHistoryEndsWithBooksThatEqualTheTruth(DataSource emptyDatabase) {
-    try (TestedShop shop = new TestedShop(emptyDatabase)) {
+  void everyHistoryEndsWithBooksThatEqualTheTruth(@Migrated DataSource database) {
+    try (TestedShop shop = new TestedShop(database)) {
       new HistoryRunner(shop, () -> {}).playAll(HistoryRunner.selectedScenarios(24));
     }
   }

@@ -1,11 +1,14 @@
 package org.justonce.simulation.money;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.util.List;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.justonce.platform.Migrated;
 import org.justonce.platform.OnPostgres;
 import org.justonce.platform.SeededClassLoader;
 import org.justonce.platform.SeededEnvironment;
@@ -36,21 +39,24 @@ import org.justonce.provider.reconcile.TestedShop;
  */
 @OnPostgres
 @ExtendWith(SeededClassLoader.class)
+@Tag("landing")
 class MoneyOracleTest {
   @Test
-  void everyHistoryEndsWithBooksThatEqualTheTruth(DataSource emptyDatabase) {
+  void everyHistoryEndsWithBooksThatEqualTheTruth(@Migrated DataSource database) {
     List<Scenario> scenarios = HistoryRunner.selectedScenarios(Scenarios.DEFAULT_COUNT);
-    try (TestedShop shop = new TestedShop(SeededEnvironment.wrap(emptyDatabase))) {
+    try (TestedShop shop = new TestedShop(SeededEnvironment.wrap(database))) {
       HistoryRunner runner = new HistoryRunner(shop, () -> SeededEnvironment.reset(1));
 
       runner.playAll(scenarios);
 
-      if (scenarios.size() >= Scenarios.DEFAULT_COUNT) {
-        assertThat(runner.occurred)
-            .as("the values and corrections that really took place")
-            .containsAll(Dimensions.ALL.stream().flatMap(List::stream).toList())
-            .containsAll(List.of(OperatorCommands.CorrectionKind.values()));
-      }
+      assumeTrue(
+          scenarios.size() >= Scenarios.DEFAULT_COUNT,
+          "The histories hold, but fewer than %d cannot show their coverage"
+              .formatted(Scenarios.DEFAULT_COUNT));
+      assertThat(runner.occurred)
+          .as("the values and corrections that really took place")
+          .containsAll(Dimensions.ALL.stream().flatMap(List::stream).toList())
+          .containsAll(List.of(OperatorCommands.CorrectionKind.values()));
     }
   }
 }
