@@ -142,7 +142,25 @@ distributionUrlNameMain="${distributionUrlNameMain%-bin}"
 MAVEN_USER_HOME="${MAVEN_USER_HOME:-${HOME}/.m2}"
 MAVEN_HOME="${MAVEN_USER_HOME}/wrapper/dists/${distributionUrlNameMain-}/$(hash_string "$distributionUrl")"
 
+# Justonce's addition to this script: DevelopmentServer checks the ports and folders of liberty:run and liberty:dev,
+# and shortens their output. On Windows, and with MVNW_VERBOSE or -X, Maven runs by itself.
+exec_development_server() {
+  case "$(uname) $* " in
+  CYGWIN* | MINGW* | MSYS* | *" -X "* | *" --debug "*) return 0 ;;
+  *" liberty:run "* | *" liberty:dev "*) [ -z "${MVNW_VERBOSE-}" ] || return 0 ;;
+  *) return 0 ;;
+  esac
+  unset MVNW_USERNAME MVNW_PASSWORD MVNW_REPOURL || :
+  set_java_home
+  project="${0%/*}"
+  (cd "$project" && "$JAVACCMD" -J-XX:TieredStopAtLevel=1 -encoding UTF-8 -proc:none -d .mvn/target \
+    -sourcepath "src/launcher/java:src/main/java" src/launcher/java/org/justonce/launcher/DevelopmentServer.java)
+  exec "$JAVACMD" -XX:TieredStopAtLevel=1 -Xmx32m -classpath "$project/.mvn/target" org.justonce.launcher.DevelopmentServer \
+    "$project" "$MAVEN_HOME/bin/$MVN_CMD" "$@"
+}
+
 exec_maven() {
+  exec_development_server "$@"
   unset MVNW_VERBOSE MVNW_USERNAME MVNW_PASSWORD MVNW_REPOURL || :
   exec "$MAVEN_HOME/bin/$MVN_CMD" "$@" || die "cannot exec $MAVEN_HOME/bin/$MVN_CMD"
 }

@@ -35,11 +35,20 @@
     <camel.version>4.22.3</camel.version>
     <selenium.version>4.52.0</selenium.version>
 
-    <!-- files that Error Prone does not check yet -->
-    <error-prone.exempt>.*/(AnsweredKeys|ApiKeyProblem|ApiOutcome|ArchitectureTest|BrokerConsole|CallContext|CallerTenant|CampaignBooks|CampaignSchedule|Chart|ClaimCosts|Client|CommandConstraints|CommonProblem|ConcurrentOrdersIT|ConsoleIT|DocumentationIT|FailureAnswerTest|FailuresResource|FormRequest|Http2Wire|HttpAnswer|IdempotencyProblem|IdempotencyRecord|IdempotencyStoreTest|IdempotentReceiver|InboxTest|Log|LogLines|LostNodesIT|MessagesIT|MessagingProblem|Metrics|OpenApiProblems|OrderProblem|OrderTest|OrderTraffic|OrdersIT|OutboxEvent|PaymentRequest|PeriodicWork|PgBench|PostgresErrorContext|ProtectedOperation|Protection|ProviderProblem|PurgeWatch|RecentAnswersTest|RecentFigures|RecordProblem|RelayTest|Release|RequestBodiesIT|RequestDocument|RequestHeadersFuzz|RotateApiKey|Rounds|SchemaMigrationContract|SdkDocumentationTest|SdkSchemaContract|SenderTest|ServerConfigurationTest|ServerJvm|SettingsCheck|Slice|StoredAnswer|StoredHeadersTest|TestBed|Ticket|TraceContext|WaitingIT|WebhookProblem|WebhookVerifier).java</error-prone.exempt>
+    <!-- the files that are older than Error Prone and do not pass it, each by its package and name -->
+    <error-prone.exempt>.*/java/org/(example/tickets/Ticket|justonce/ArchitectureTest|justonce/admin/RotateApiKey|justonce/admin/SenderTest|justonce/admin/api/RecordProblem|justonce/application/json/CommandConstraints|justonce/application/json/RequestDocument|justonce/application/schema/SchemaMigrationContract|justonce/configuration/SdkDocumentationTest|justonce/configuration/ServerConfigurationTest|justonce/console/RecentFigures|justonce/console/page/Chart|justonce/idempotency/AnsweredKeys|justonce/idempotency/ApiOutcome|justonce/idempotency/IdempotencyProblem|justonce/idempotency/IdempotencyRecord|justonce/idempotency/IdempotencyStoreTest|justonce/idempotency/ProtectedOperation|justonce/idempotency/RecentAnswersTest|justonce/idempotency/SettingsCheck|justonce/idempotency/StoredAnswer|justonce/idempotency/StoredHeadersTest|justonce/it/archive/FailuresResource|justonce/it/chaos/CampaignBooks|justonce/it/chaos/CampaignSchedule|justonce/it/chaos/LostNodesIT|justonce/it/chaos/OrderTraffic|justonce/it/chaos/Protection|justonce/it/chaos/PurgeWatch|justonce/it/compat/DocumentationIT|justonce/it/console/ConsoleIT|justonce/it/http/RequestBodiesIT|justonce/it/http/WaitingIT|justonce/it/messaging/BrokerConsole|justonce/it/messaging/MessagesIT|justonce/it/operations/Http2Wire|justonce/it/operations/LogLines|justonce/it/orders/ConcurrentOrdersIT|justonce/it/orders/OrdersIT|justonce/it/rig/Metrics|justonce/it/rig/Release|justonce/it/rig/TestBed|justonce/messaging/IdempotentReceiver|justonce/messaging/InboxTest|justonce/messaging/MessagingProblem|justonce/messaging/OutboxEvent|justonce/messaging/RelayTest|justonce/order/OrderTest|justonce/order/value/OrderProblem|justonce/platform/CallContext|justonce/platform/CallerTenant|justonce/platform/CommonProblem|justonce/platform/FailureAnswerTest|justonce/platform/FormRequest|justonce/platform/Log|justonce/platform/OpenApiProblems|justonce/platform/PeriodicWork|justonce/platform/PostgresErrorContext|justonce/platform/RequestHeadersFuzz|justonce/platform/SdkSchemaContract|justonce/platform/TraceContext|justonce/provider/ProviderProblem|justonce/provider/checkout/PaymentRequest|justonce/provider/generic/WebhookVerifier|justonce/provider/inbound/WebhookProblem|justonce/security/ApiKeyProblem|justonce/speed/ClaimCosts|justonce/speed/Client|justonce/speed/HttpAnswer|justonce/speed/PgBench|justonce/speed/Rounds|justonce/speed/ServerJvm|justonce/speed/Slice).java</error-prone.exempt>
+
+    <!-- the profile dev overrides these three -->
+    <classes-folder>${project.build.directory}/classes</classes-folder>
+    <test-sources>${project.basedir}/src/test/java</test-sources>
+    <!-- liberty:run deploys the WAR; a loose application would contain all of target/classes -->
+    <loose-application>false</loose-application>
 
     <!-- a copy of liberty/, with the resource adapter's jar -->
     <liberty-config>${project.build.directory}/liberty-config</liberty-config>
+
+    <!-- what the Liberty plugin logs while it creates the tests' server -->
+    <liberty-log-level>warn</liberty-log-level>
 
     <!-- the phase that builds target/justonce-server.jar -->
     <server.phase>none</server.phase>
@@ -54,7 +63,13 @@
     <test.unverified>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.unverified>
     <!-- the first tier of tests; the profiles override these -->
     <unit.skip>false</unit.skip>
-    <unit.excluded.groups/>
+    <unit.groups/>
+    <unit.excluded.groups>landing</unit.excluded.groups>
+    <!-- chooses the databases of the classes with @OnEachDatabase; empty for all -->
+    <unit.tier>first</unit.tier>
+    <!-- more than the two CPUs of the budgets, because many tests wait for a database or a timeout -->
+    <unit.forks>3</unit.forks>
+    <unit.reports>${project.build.directory}/surefire-reports</unit.reports>
     <it.server>liberty</it.server>
     <it.include>**/*IT.java</it.include>
     <it.groups/>
@@ -63,6 +78,10 @@
     <it.starts>4</it.starts>
     <it.in-container.database>postgres</it.in-container.database>
     <it.reports>${project.build.directory}/failsafe-reports</it.reports>
+    <!-- the first tier prints only failures and totals. Other runs print each class, and what integration tests log -->
+    <it.quiet>true</it.quiet>
+    <!-- whether waiting tests poll often at first. The runs without a budget leave that CPU time to their many servers -->
+    <it.quick-polls>true</it.quick-polls>
     <!-- fast start-up, for tests that do not measure -->
     <it.jit>${test.unverified} -XX:TieredStopAtLevel=1</it.jit>
 
@@ -237,6 +256,8 @@
 
   <build>
     <finalName>justonce</finalName>
+    <outputDirectory>${classes-folder}</outputDirectory>
+    <testSourceDirectory>${test-sources}</testSourceDirectory>
     <resources>
       <resource><directory>src/main/resources</directory></resource>
       <resource><directory>src/launcher/resources</directory></resource>
@@ -379,6 +400,24 @@
           </execution>
         </executions>
       </plugin>
+      <!-- the Liberty plugin logs three lines for each jar that it copies. liberty:run runs no phase, and so keeps its log -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>properties-maven-plugin</artifactId>
+        <version>1.3.1</version>
+        <executions>
+          <execution>
+            <id>quiet-liberty</id>
+            <phase>${test-tools.phase}</phase>
+            <goals><goal>set-system-properties</goal></goals>
+            <configuration>
+              <properties>
+                <org.slf4j.simpleLogger.log.io.openliberty.tools>${liberty-log-level}</org.slf4j.simpleLogger.log.io.openliberty.tools>
+              </properties>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>io.openliberty.tools</groupId>
         <artifactId>liberty-maven-plugin</artifactId>
@@ -388,8 +427,7 @@
           <serverName>justonce</serverName>
           <configDirectory>${liberty-config}</configDirectory>
           <stripVersion>true</stripVersion>
-          <!-- liberty:run deploys the WAR; a loose application would contain all of target/classes -->
-          <looseApplication>false</looseApplication>
+          <looseApplication>${loose-application}</looseApplication>
           <copyDependencies>
             <!-- a new version must overwrite the old jar, because the broker does not work with both -->
             <stripVersion>true</stripVersion>
@@ -485,6 +523,18 @@
             <configuration><target><ant antfile="src/build/build.xml" target="servers"/></target></configuration>
           </execution>
           <execution>
+            <id>totals</id>
+            <phase>post-integration-test</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <target>
+                <ant antfile="src/build/totals.xml">
+                  <property name="build.start" value="${maven.build.timestamp}"/>
+                </ant>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
             <id>library-documents</id>
             <phase>install</phase>
             <goals><goal>run</goal></goals>
@@ -505,13 +555,19 @@
         <version>3.6.1</version>
         <configuration>
           <skip>${unit.skip}</skip>
+          <groups>${unit.groups}</groups>
           <excludedGroups>${unit.excluded.groups}</excludedGroups>
-          <!-- many tests wait for a database or a timeout -->
-          <forkCount>3</forkCount>
-          <argLine>${test.unverified} -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=160m -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Duser.timezone=UTC -Dderby.stream.error.file=${project.build.directory}/derby.log</argLine>
-          <!-- what the tests log is in target/surefire-reports -->
+          <reportsDirectory>${unit.reports}</reportsDirectory>
+          <!-- prints only failures and totals -->
+          <statelessTestsetInfoReporter><disable>true</disable></statelessTestsetInfoReporter>
+          <forkCount>${unit.forks}</forkCount>
+          <!-- Derby compiles each statement to a class, and would keep only 100 -->
+          <argLine>${test.unverified} -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=160m -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Duser.timezone=UTC -Dderby.language.statementCacheSize=3000 -Dderby.stream.error.file=${project.build.directory}/derby.log</argLine>
+          <!-- what the tests log is beside their reports -->
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <systemPropertyVariables>
+            <unit.tier>${unit.tier}</unit.tier>
+            <test.quick-polls>true</test.quick-polls>
             <jakarta.json.provider>org.eclipse.parsson.JsonProviderImpl</jakarta.json.provider>
           </systemPropertyVariables>
         </configuration>
@@ -604,10 +660,13 @@
           <groups>${it.groups}</groups>
           <excludedGroups>${it.excluded.groups}</excludedGroups>
           <reportsDirectory>${it.reports}</reportsDirectory>
+          <redirectTestOutputToFile>${it.quiet}</redirectTestOutputToFile>
+          <statelessTestsetInfoReporter><disable>${it.quiet}</disable></statelessTestsetInfoReporter>
           <summaryFile>${it.reports}/failsafe-summary.xml</summaryFile>
           <systemPropertyVariables>
             <it.server>${it.server}</it.server>
             <it.starts>${it.starts}</it.starts>
+            <test.quick-polls>${it.quick-polls}</test.quick-polls>
             <!-- for tests that run Maven -->
             <it.maven.settings>${session.request.userSettingsFile.path}</it.maven.settings>
             <!-- otherwise each JSON object would search the class path for the provider -->
@@ -704,7 +763,18 @@
       <id>server</id>
       <properties><server.phase>package</server.phase></properties>
     </profile>
-    <!-- test-compile -Plint: format and Error Prone. It has a folder of its own, so that LintIT runs it beside other tests -->
+    <!-- liberty:dev, to which mvnw adds this profile. It deploys its folder of classes as it is, so that folder must
+         not have the code outside the WAR. The tests need that code, and so stay out -->
+    <profile>
+      <id>dev</id>
+      <properties>
+        <classes-folder>${project.build.directory}/dev-classes</classes-folder>
+        <test-sources>${project.build.directory}/dev-has-no-tests</test-sources>
+        <skipTests>true</skipTests>
+        <loose-application>true</loose-application>
+      </properties>
+    </profile>
+    <!-- test-compile -Plint: format and Error Prone. It has a folder of its own, so that it also checks what other builds have compiled -->
     <profile>
       <id>lint</id>
       <build>
@@ -793,11 +863,16 @@
     <profile>
       <id>landing</id>
       <properties>
-        <unit.skip>true</unit.skip>
+        <unit.groups>landing | each-database</unit.groups>
+        <unit.excluded.groups/>
+        <unit.tier>landing</unit.tier>
+        <unit.forks>4</unit.forks>
+        <unit.reports>${project.build.directory}/landing-unit-reports</unit.reports>
         <server.phase>package</server.phase>
         <it.groups>landing | in-container</it.groups>
         <it.excluded.groups>proof</it.excluded.groups>
-        <it.starts>30</it.starts>
+        <it.starts>32</it.starts>
+        <it.quiet>false</it.quiet>
         <it.in-container.database>derby</it.in-container.database>
         <it.reports>${project.build.directory}/landing-reports</it.reports>
       </properties>
@@ -814,6 +889,8 @@
         <it.groups>proof | first</it.groups>
         <it.excluded.groups/>
         <it.starts/>
+        <it.quiet>false</it.quiet>
+        <it.quick-polls>false</it.quick-polls>
         <it.reports>${project.build.directory}/proof-reports</it.reports>
       </properties>
     </profile>
@@ -836,6 +913,8 @@
         <it.server>wildfly</it.server>
         <it.excluded.groups>liberty | in-container | not-per-server</it.excluded.groups>
         <it.starts/>
+        <it.quiet>false</it.quiet>
+        <it.quick-polls>false</it.quick-polls>
         <it.reports>${project.build.directory}/wildfly-reports</it.reports>
       </properties>
     </profile>
@@ -848,6 +927,8 @@
         <it.server>payara</it.server>
         <it.excluded.groups>liberty | in-container | not-per-server</it.excluded.groups>
         <it.starts/>
+        <it.quiet>false</it.quiet>
+        <it.quick-polls>false</it.quick-polls>
         <it.reports>${project.build.directory}/payara-reports</it.reports>
       </properties>
     </profile>
@@ -860,6 +941,8 @@
         <it.groups>${tag}</it.groups>
         <it.excluded.groups/>
         <it.starts/>
+        <it.quiet>false</it.quiet>
+        <it.quick-polls>false</it.quick-polls>
         <it.jit>@src/test/long/${tag}.args</it.jit>
       </properties>
       <build>
@@ -887,12 +970,33 @@
         <it.groups/>
         <it.excluded.groups/>
         <it.starts/>
+        <it.quiet>false</it.quiet>
       </properties>
     </profile>
-    <!-- unit tests that need no database -->
+    <!-- -Dtest=OneTest: that class alone, whatever its tags, on each of its databases -->
+    <profile>
+      <id>one-unit-test</id>
+      <activation><property><name>test</name></property></activation>
+      <properties>
+        <unit.groups/>
+        <unit.excluded.groups/>
+        <unit.tier/>
+      </properties>
+    </profile>
+    <!-- the first tier's unit tests that need no database -->
     <profile>
       <id>unit</id>
-      <properties><unit.excluded.groups>database</unit.excluded.groups></properties>
+      <properties><unit.excluded.groups>database | landing</unit.excluded.groups></properties>
+    </profile>
+    <!-- test -Pquick -Dtest=OneTest: compiles only the changed files, and not the files that use them.
+         It has a folder of its own, so that no other build takes its classes for up to date -->
+    <profile>
+      <id>quick</id>
+      <properties>
+        <enforcer.skip>true</enforcer.skip>
+        <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
+      </properties>
+      <build><directory>${project.basedir}/target/quick</directory></build>
     </profile>
     <!-- -DskipTests also skips compiling the tests and downloading their servers -->
     <profile>

@@ -45,7 +45,8 @@
         <attribute name="Implementation-Version" value="${project.version}"/>
         <attribute name="Premain-Class" value="org.justonce.launcher.Tether"/>
       </manifest>
-      <fileset dir="${project.build.outputDirectory}" includes="org/justonce/launcher/**,org/justonce/setting/**"/>
+      <fileset dir="${project.build.outputDirectory}" includes="org/justonce/launcher/**,org/justonce/setting/**"
+               excludes="org/justonce/launcher/Development*"/>
       <fileset file="LICENSE"/>
       <zipfileset file="${out}/justonce.cdx.json" prefix="META-INF/sbom"/>
       <!-- the server in this zip has development settings, so the configuration comes from liberty/ instead -->

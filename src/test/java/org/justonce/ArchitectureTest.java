@@ -378,6 +378,8 @@ class ArchitectureTest {
         // it speaks before there is a server
         .doNotHaveFullyQualifiedName(ROOT + "launcher.Launcher")
         .and()
+        .doNotHaveFullyQualifiedName(ROOT + "launcher.DevelopmentServer")
+        .and()
         .doNotHaveFullyQualifiedName(ROOT + "demo.Demo")
         .and()
         .doNotHaveFullyQualifiedName(ROOT + "demo.Sandbox")

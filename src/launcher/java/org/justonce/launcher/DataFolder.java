@@ -60,7 +60,12 @@ final class DataFolder implements AutoCloseable {
 
   /** Whether a node runs in the folder. Creates nothing. */
   static boolean isLocked(Path root) {
-    try (FileChannel lock = FileChannel.open(root.resolve("lock"))) {
+    return isFileLocked(root.resolve("lock"));
+  }
+
+  /** Whether another process has locked the file. A missing file is not locked. */
+  static boolean isFileLocked(Path file) {
+    try (FileChannel lock = FileChannel.open(file)) {
       return lock.tryLock(0, Long.MAX_VALUE, true) == null;
     } catch (IOException e) {
       return false;

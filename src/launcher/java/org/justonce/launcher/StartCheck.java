@@ -22,6 +22,9 @@ import org.justonce.setting.Rule;
 /** Checks the preconditions of a start before the server is launched. */
 final class StartCheck {
 
+  /** Captures the host and the port of the embedded broker's acceptor. */
+  static final Pattern ACCEPTOR = Pattern.compile("tcp://([^?]+):([0-9]+).*");
+
   private final Settings settings;
   private final List<String> errors;
 
@@ -210,9 +213,7 @@ final class StartCheck {
         .get("http.management.port")
         .ifPresent(
             port -> checkPortIsFree("JUSTONCE_HTTP_MANAGEMENT_PORT says", settings.host(), port));
-    Matcher acceptor =
-        Pattern.compile("tcp://([^?]+):([0-9]+).*")
-            .matcher(settings.get("broker.acceptor").orElse(""));
+    Matcher acceptor = ACCEPTOR.matcher(settings.get("broker.acceptor").orElse(""));
     if (settings.brokerKind().equals("embedded") && acceptor.matches()) {
       checkPortIsFree("JUSTONCE_BROKER_ACCEPTOR says", acceptor.group(1), acceptor.group(2));
     }
@@ -233,7 +234,7 @@ final class StartCheck {
                     .formatted(messagePrefix, host, port, reason)));
   }
 
-  private static Optional<String> bindError(String host, int port) {
+  static Optional<String> bindError(String host, int port) {
     try (ServerSocket socket = new ServerSocket()) {
       socket.bind(
           new InetSocketAddress(host.equals("*") ? null : InetAddress.getByName(host), port));

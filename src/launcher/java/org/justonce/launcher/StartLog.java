@@ -16,7 +16,10 @@ final class StartLog {
   private static final Pattern APPLICATION_ERROR =
       Pattern.compile(".*Illegal(?:Argument|State)Exception: " + MESSAGE_TEXT);
 
-  private static final Pattern ERROR = Pattern.compile("\\b[A-Z]{4,5}[0-9]{4}E: " + MESSAGE_TEXT);
+  /** Leaves out the missing OpenAPI document, which is logged before the error that caused it. */
+  private static final Pattern ERROR =
+      Pattern.compile("\\b(?!CWWKO1661E)[A-Z]{4,5}[0-9]{4}E: " + MESSAGE_TEXT);
+
   private static final Pattern APPLICATION_FAILED =
       Pattern.compile("CWWKZ(0002E|0004E|0012I|0014W|0106E)");
 

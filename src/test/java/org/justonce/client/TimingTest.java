@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the client's backoff, timeouts, deadline and handling of interrupts. */
 @Timeout(60)
+@Tag("landing")
 class TimingTest {
 
   private static final Duration ONE_HOUR = Duration.ofHours(1);

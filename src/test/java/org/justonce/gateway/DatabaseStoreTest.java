@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.justonce.idempotency.IdempotencyStore;
 import org.justonce.idempotency.TestStoreFactory;
 import org.justonce.platform.OnEachDatabase;
@@ -11,6 +12,7 @@ import org.justonce.platform.TestDatabase;
 
 /** Runs the gateway's idempotency store tests on a database, with local transactions, not JTA. */
 @OnEachDatabase
+@Tag("landing")
 class DatabaseStoreTest extends GatewayStoreContract {
 
   private TestDatabase database;

@@ -26,6 +26,7 @@ import org.justonce.it.rig.Rows;
 /** Tests the {@code check} command on a PostgreSQL of its own, which asks for passwords. */
 @Tag("database")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("landing")
 class DatabaseCheckCommandTest {
 
   private static final String FORGET_MIGRATIONS_AFTER_28 =

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -87,6 +88,7 @@ class IdempotentReceiverTest {
   }
 
   @Test
+  @Tag("landing")
   void theCauseIsLoggedOnceForAllMessagesThatWaitAndAgainInTheNextOutage() {
     queueInboxFailures(inboxPermissionError, inboxPermissionError);
     attemptHooks.add(this::deliver);
@@ -106,6 +108,7 @@ class IdempotentReceiverTest {
   }
 
   @Test
+  @Tag("landing")
   void eachNewCauseIsLogged() {
     queueInboxFailures(
         inboxPermissionError,

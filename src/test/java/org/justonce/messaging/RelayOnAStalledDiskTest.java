@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,7 @@ import org.justonce.platform.TestDatabase;
 /** Tests the health that the outbox relay reports for a broker that responds but cannot write. */
 @OnPostgres
 @Timeout(180)
+@Tag("landing")
 class RelayOnAStalledDiskTest {
 
   private StallableBroker broker;

@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.justonce.platform.Database;
@@ -277,6 +278,7 @@ class RelayTest {
   }
 
   @Test
+  @Tag("landing")
   void whileTheBrokerIsDownNothingIsLostOrHeldAndAfterwardsAllIsSent() {
     appendOrders(4);
     broker.stop();

@@ -22,6 +22,7 @@ import org.apache.activemq.artemis.core.settings.impl.AddressFullMessagePolicy;
 import org.apache.activemq.artemis.core.settings.impl.AddressSettings;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +30,7 @@ import org.justonce.platform.Proxies;
 
 /** Tests that a message counts as sent only once the broker cannot lose it in a crash. */
 @Timeout(120)
+@Tag("landing")
 class StalledDiskTest {
   private StallableBroker broker;
 

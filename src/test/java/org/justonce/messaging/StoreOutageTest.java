@@ -8,9 +8,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.justonce.platform.StoreProbe;
 
+@Tag("landing")
 class StoreOutageTest {
 
   private static final FailureCause CAUSE = FailureCause.of(new IllegalStateException("down"));

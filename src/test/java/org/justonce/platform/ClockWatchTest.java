@@ -10,9 +10,11 @@ import java.time.temporal.ChronoUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node whose clock is behind, before it serves. */
+@Tag("landing")
 class ClockWatchTest {
 
   private static final Duration BEHIND = Duration.ofMinutes(40);

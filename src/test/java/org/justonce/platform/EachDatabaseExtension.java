@@ -1,11 +1,16 @@
 package org.justonce.platform;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.commons.support.AnnotationSupport.findAnnotatedMethods;
+import static org.junit.platform.commons.support.AnnotationSupport.findRepeatableAnnotations;
 import static org.junit.platform.commons.support.HierarchyTraversalMode.TOP_DOWN;
+import static org.junit.platform.commons.support.ReflectionSupport.findMethods;
 
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.AfterClassTemplateInvocationCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeClassTemplateInvocationCallback;
@@ -19,6 +24,9 @@ class EachDatabaseExtension
         BeforeClassTemplateInvocationCallback,
         AfterClassTemplateInvocationCallback,
         AfterEachCallback {
+
+  /** The system property in which the build names the tier. */
+  private static final String TIER = "unit.tier";
 
   private record Run(String databaseKind) implements ClassTemplateInvocationContext {
 
@@ -41,10 +49,32 @@ class EachDatabaseExtension
   @Override
   public Stream<ClassTemplateInvocationContext> provideClassTemplateInvocationContexts(
       ExtensionContext context) {
+    requireNoLandingMethod(context.getRequiredTestClass());
+    String tier = context.getConfigurationParameter(TIER).orElse("");
     return DatabaseParameter.fixedKind(context)
         .map(Stream::of)
-        .orElseGet(() -> Stream.of("derby", "postgresql"))
+        .orElseGet(() -> kinds(tier, context.getTags().contains("landing")))
         .map(Run::new);
+  }
+
+  /** The databases in a tier. A class with the tag {@code landing} runs in no other tier. */
+  static Stream<String> kinds(String tier, boolean isLandingClass) {
+    return switch (isLandingClass ? "" : tier) {
+      case "first" -> Stream.of("postgresql");
+      case "landing" -> Stream.of("derby");
+      default -> Stream.of("derby", "postgresql");
+    };
+  }
+
+  /** Such a method would run only in the landing tier, and there only on Derby. */
+  static void requireNoLandingMethod(Class<?> testClass) {
+    Predicate<Method> isLanding =
+        method ->
+            findRepeatableAnnotations(method, Tag.class).stream()
+                .anyMatch(tag -> tag.value().equals("landing"));
+    assertThat(findMethods(testClass, isLanding, TOP_DOWN))
+        .as("with @OnEachDatabase, only a whole class can have the tag \"landing\"")
+        .isEmpty();
   }
 
   @Override

@@ -11,5 +11,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @Tag("database")
+@Tag("landing")
 @ExtendWith(DatabaseParameter.class)
 public @interface OnDerby {}

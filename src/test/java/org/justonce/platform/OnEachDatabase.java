@@ -12,10 +12,13 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * Runs the tests of a class on Derby and then on PostgreSQL, each time with a new {@link
  * TestDatabase}. A subclass runs on a single database if it or its enclosing class has an
  * annotation such as {@link OnH2}.
+ *
+ * <p>The first tier runs the class on PostgreSQL, and the landing tier on Derby.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @Tag("database")
+@Tag("each-database")
 @ClassTemplate
 @ExtendWith({EachDatabaseExtension.class, DatabaseParameter.class})
 public @interface OnEachDatabase {

@@ -14,5 +14,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @Tag("database")
+@Tag("landing")
 @ExtendWith(DatabaseParameter.class)
 public @interface OnH2 {}

@@ -13,6 +13,7 @@ import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,6 +24,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 
 /** Tests migrating while other sessions write, mostly with src/test/resources/migrations. */
 @OnPostgres
+@Tag("landing")
 class OnlineMigrationTest {
 
   private static final String WAITING_BUILDS =

@@ -18,6 +18,7 @@ import java.util.concurrent.Future;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,6 +32,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 
 /** Tests schema migration at startup with PostgreSQL's locks, encodings and privileges. */
 @OnPostgres
+@Tag("landing")
 class SchemaMigrationPostgresTest extends SchemaMigrationContract {
 
   private static final Duration FAST_POLL = Duration.ofMillis(10);

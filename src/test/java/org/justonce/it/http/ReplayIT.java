@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -68,6 +69,7 @@ class ReplayIT {
 
   /** A release that reckons fingerprints otherwise may run on another node. */
   @Test
+  @Tag("landing")
   void aRecordOfAnotherReleaseIsLeftToItsNodesAndNeverCalledReused() {
     Call order = site.acme().order(TestArchive.sku(0), 1).key(id);
     Answer first = order.send();

@@ -29,6 +29,7 @@ import org.apache.activemq.artemis.api.core.SimpleString;
 import org.apache.activemq.artemis.api.core.client.ClientMessage;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -151,6 +152,7 @@ class MessagesIT {
   /** A full disk, a time limit for statements, and a missing privilege. */
   @ParameterizedTest
   @ValueSource(strings = {"53100", "57014", "42501"})
+  @Tag("landing")
   void aMessageWaitsUntilTheDatabaseCanWriteItAgain(String sqlState) {
     Settlement payment = Settlement.of(site.acme().newOrder()).withReference(id);
     try (WriteFault disk = WriteFault.forPayment(rows, id, sqlState)) {
@@ -170,6 +172,7 @@ class MessagesIT {
 
   /** The row of a rival that does not end stands for a lock on the whole table. */
   @Test
+  @Tag("landing")
   void aLockCostsNoDelivery() throws SQLException {
     Settlement payment = Settlement.of(site.acme().newOrder());
     try (Connection rival = bed.sharedDatabase().dataSource().getConnection();

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -166,6 +167,7 @@ class OutboxAdminIT {
   }
 
   @Test
+  @Tag("landing")
   void whatIsKeptBackIsCountedByItselfAndDoesNotAge() {
     parkedAndBehindIt();
     site.rows()

@@ -20,6 +20,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.apache.camel.Exchange;
 import org.apache.camel.component.jms.ReplyToType;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -99,6 +100,7 @@ interface RequestReplyContract {
     "Shared, true",
     "Exclusive, true"
   })
+  @Tag("landing")
   default void theDocumentedCamelRouteResendsAfterALostReplyAndGetsTheSameOrder(
       ReplyToType type, boolean byMessageId, @TempDir Path folder) throws Exception {
     Requester partner = newOrderSender();

@@ -15,6 +15,7 @@ import java.util.UUID;
 import javax.sql.DataSource;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.MessagePartner;
@@ -90,6 +91,7 @@ class RequestsByMessageIT implements UnreadRepliesContract {
 
   /** Consumers must leave database connections free for reads and health checks. */
   @Test
+  @Tag("landing")
   void allQueuesShareOneLimitOfDatabaseConnections() throws SQLException {
     long messages = 8;
     try (Connection lockHolder = database.getConnection();

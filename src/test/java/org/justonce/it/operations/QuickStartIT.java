@@ -36,6 +36,7 @@ import org.justonce.it.rig.RunOrder;
 class QuickStartIT {
 
   @TempDir private Path projectCopy;
+  @TempDir private Path otherCopy;
 
   @Test
   void libertyRunStartsTheServerAndTheShopAndTheDemoWorkBesideIt() throws IOException {
@@ -46,35 +47,20 @@ class QuickStartIT {
           Files.createDirectories(projectCopy.resolve("target/classes/org/justonce/" + name));
       Files.createFile(folder.resolve("leftover"));
     }
-    int port = Ports.free();
-    int providerPort = Ports.free();
-    String brokerUrl = "tcp://127.0.0.1:" + Ports.free();
-    Path log = projectCopy.resolve("maven.log");
-    ProcessBuilder command =
-        Maven.command(
-            projectCopy,
-            log,
-            "liberty:run",
-            "-Dliberty.bootstrap.justonce.broker.acceptor=" + brokerUrl,
-            "-Dliberty.bootstrap.justonce.payment.providers.demo.url=http://127.0.0.1:"
-                + providerPort);
-    command.environment().put("JVM_ARGS", Maven.FAST_JVM_OPTIONS);
-    command.environment().put("JUSTONCE_HTTP_PORT", String.valueOf(port));
-    Process maven = command.start();
-    try {
-      await()
-          .atMost(Duration.ofMinutes(10))
-          .pollInterval(Duration.ofSeconds(1))
-          .until(
-              () -> Files.readString(log),
-              output ->
-                  !maven.isAlive() || output.contains("[ERROR") || output.contains("CWWKZ0001I"));
-
-      assertThat(log).content().contains("Application justonce started").doesNotContain("[ERROR");
+    try (DevelopmentRun run = new DevelopmentRun(projectCopy, "liberty:run")) {
+      String output = run.awaitOutput(DevelopmentRun.READY);
+      assertThat(output)
+          .containsSubsequence(
+              run.uri("/admin/").toString(), run.uri("/openapi/ui/").toString(), "demo-key-ops")
+          .endsWith("./mvnw -q -Pshop\n")
+          .doesNotContainIgnoringCase("warning", "error")
+          .doesNotContainPattern(" [WE] ");
+      assertThat(output.lines()).hasSizeLessThanOrEqualTo(40);
+      ProcessHandle server = run.server();
+      assertThat(server.info().commandLine().orElseThrow()).contains("-XX:TieredStopAtLevel=1");
       assertDeploysOnlyThePackagesOfTheWar();
       HttpClient http = HttpClient.newHttpClient();
-      HttpRequest metrics =
-          HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/metrics")).build();
+      HttpRequest metrics = HttpRequest.newBuilder(run.uri("/metrics")).build();
       await()
           .atMost(Duration.ofMinutes(2))
           .ignoreExceptions()
@@ -82,11 +68,29 @@ class QuickStartIT {
               () ->
                   assertThat(http.send(metrics, HttpResponse.BodyHandlers.ofString()).body())
                       .containsPattern("justonce_queue_consumers\\{.*\"justonce.orders\".*} 5"));
-      runShopAndDemo(port, brokerUrl, providerPort);
-    } finally {
-      List<ProcessHandle> server = maven.descendants().toList();
-      server.forEach(ProcessHandle::destroyForcibly);
-      ProcessEnd.kill(maven);
+      assertASecondServerIsRejected();
+      runShopAndDemo(run.port, run.brokerUrl, run.providerPort);
+
+      run.terminate();
+      await("the server ends with its command").until(() -> !server.isAlive());
+    }
+  }
+
+  /** Each of the database and the broker is enough to show that a data folder is in use. */
+  private void assertASecondServerIsRejected() throws IOException {
+    try (DevelopmentRun sameFolder = new DevelopmentRun(projectCopy, "liberty:run")) {
+      assertThat(sameFolder.awaitFailure()).contains("already running", "./mvnw liberty:stop");
+    }
+    Maven.copyProject(otherCopy, "src/launcher", "src/main/java/org/justonce/setting");
+    for (String store : List.of("derby", "broker")) {
+      Path data = Files.createDirectory(otherCopy.resolve("data-with-" + store));
+      Files.createSymbolicLink(data.resolve(store), projectCopy.resolve(".data").resolve(store));
+      try (DevelopmentRun sameData =
+          new DevelopmentRun(
+              otherCopy, "liberty:run", "-Dliberty.bootstrap.justonce.data.dir=" + data)) {
+        assertThat(sameData.awaitFailure())
+            .contains("another process uses the data folder " + data, "choose another folder");
+      }
     }
   }
 

@@ -14,6 +14,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -106,6 +107,7 @@ class SecurityIT {
   }
 
   @Test
+  @Tag("landing")
   void aDisabledKeyStopsWithinSecondsAndNeverSeesItsStoredAnswersAgain() {
     ApiKeys.add(site.rows(), id, id, "orders");
     Api client = site.as(id);

@@ -17,6 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -352,6 +353,7 @@ class ProductsIT {
 
   /** Before the products API existed, operators inserted products by SQL. */
   @Test
+  @Tag("landing")
   void aProductInsertedBySqlHasCorrectStockFigures() {
     app.rows()
         .run(

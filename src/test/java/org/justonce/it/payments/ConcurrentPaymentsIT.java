@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
@@ -199,6 +200,7 @@ class ConcurrentPaymentsIT {
   }
 
   @Test
+  @Tag("landing")
   void aCallbackThatGetsNoLockIsBusyAndTheProvidersRetryIsApplied() {
     String order = first.newOrder();
     Settlement payment = Settlement.of(order);

@@ -9,6 +9,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -338,6 +339,7 @@ abstract class PaymentRequestsContract {
 
   @ParameterizedTest
   @ValueSource(strings = {"hold", "hang"})
+  @Tag("landing")
   void anAnswerThatIsNotCompleteInTimeIsATimeoutThatCanBeRetried(String how) {
     provider.fail(order, how);
     try {

@@ -3,6 +3,7 @@ package org.justonce.it.rig;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -76,11 +77,12 @@ public record TestCertificate(Path keystore, Path certificate, Path key) {
                 keystore.toString(),
                 "-storepass",
                 PASSWORD)
-            .inheritIO()
+            .redirectErrorStream(true)
             .start();
+    String output = new String(keytool.getInputStream().readAllBytes(), Charset.defaultCharset());
     ProcessEnd.await(keytool);
     if (keytool.exitValue() != 0) {
-      throw new IllegalStateException("keytool has failed");
+      throw new IllegalStateException("keytool has failed: " + output);
     }
   }
 
