@@ -55,7 +55,10 @@ class LibraryPromiseIT {
     "schema-39, client.jar",
     "schema-55, sdk.jar",
     "schema-55, layers.jar",
-    "schema-55, client.jar"
+    "schema-55, client.jar",
+    "schema-71, sdk.jar",
+    "schema-71, layers.jar",
+    "schema-71, client.jar"
   })
   void thePublicAndProtectedApiHasNoBreakingChanges(String release, String jar) throws IOException {
     File builtJar = BuildOutput.libraryFile("justonce-" + jar).toFile();

@@ -24,7 +24,7 @@ final class Promises {
 
   /** Returns the folder of each release, which is named after its database schema version. */
   static List<String> releases() {
-    return List.of("schema-15", "schema-30", "schema-39", "schema-55");
+    return List.of("schema-15", "schema-30", "schema-39", "schema-55", "schema-71");
   }
 
   static File releasedFile(String release, String name) {
