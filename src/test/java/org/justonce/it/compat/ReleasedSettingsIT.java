@@ -84,7 +84,7 @@ class ReleasedSettingsIT {
   static List<String> releases() {
     return RecordedResults.releaseToRecord()
         .map(List::of)
-        .orElse(List.of("schema-39", "schema-55"));
+        .orElse(List.of("schema-39", "schema-55", "schema-71"));
   }
 
   @AfterAll
@@ -105,14 +105,16 @@ class ReleasedSettingsIT {
   void theStripeAccountSettingKeepsItsMeaning(String release) {
     RecordedResults recorded = RecordedResults.of(release, "stripe-account");
     StripeAccountProbe probe = new StripeAccountProbe(app, stripeByRelease.get(release), release);
-    if (!isRecording) {
+    String openOn = "justonce.payment.providers.stripe-" + release + ".open-on";
+    boolean followsLastPayment =
+        !isRecording && !settingNamesByRelease.get(release).contains(openOn);
+    if (followsLastPayment) {
       probe.storeAnEarlierPayment(
           recorded.expected().get(StripeAccountProbe.PAYMENT_ACCOUNT_RESULT));
     }
     assertMatchesRecording(recorded, probe.run());
-    if (!isRecording) {
-      assertThat(app.server().log())
-          .contains("set justonce.payment.providers.stripe-" + release + ".open-on");
+    if (followsLastPayment) {
+      assertThat(app.server().log()).contains("set " + openOn);
     }
   }
 

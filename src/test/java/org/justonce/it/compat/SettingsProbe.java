@@ -1,16 +1,23 @@
 package org.justonce.it.compat;
 
+import static org.awaitility.Awaitility.await;
 import static org.justonce.it.compat.OrdersClient.json;
 
 import jakarta.json.JsonObject;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.justonce.it.rig.Answer;
@@ -20,11 +27,14 @@ import org.justonce.it.rig.Call;
 import org.justonce.it.rig.ConsolePages;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
+import org.justonce.it.rig.Wire;
 
 /** Probes the effect of each server setting by HTTP, so that releases can be compared. */
 record SettingsProbe(Site site) {
 
   private static final String ORDER_BODY = Api.orderBody("espresso-beans-1kg", 1);
+  private static final Pattern SLOW_CALLERS_WARNING =
+      Pattern.compile("More than (\\d+) callers send or read slowly");
 
   /** Returns the observed effect of each given setting that has a probe. */
   Map<String, String> run(Set<String> settings) {
@@ -35,6 +45,9 @@ record SettingsProbe(Site site) {
         () -> site.acme().post(Api.ORDERS, ORDER_BODY).send().summary());
     probes.put("idempotency.reused-status", this::reuseAKey);
     probes.put("http.max-request-bytes", () -> place(ORDER_BODY + " ".repeat(4096)).summary());
+    probes.put("http.version", this::negotiateHttp2);
+    probes.put("http.transfer-timeout", this::pauseInARequest);
+    probes.put("http.max-slow-callers", this::addSlowCallers);
     probes.put("order.reservation", () -> timeUntilExpiry(ORDER_BODY));
     probes.put("order.payment-term", () -> timeUntilExpiry(invoiceBody(1000)));
     probes.put(
@@ -47,6 +60,7 @@ record SettingsProbe(Site site) {
         () -> new OrdersClient(site.server()).getAdminJson("/money").getString("timeZone"));
     probes.put("approval.thresholds", () -> markPaid(50_001, 50_000));
     probes.put("approval.daily-limits", () -> markPaid(40_000, 20_001, 20_000));
+    probes.put("approval.strict", this::approveAfterAnotherPayment);
     probes.put("payment.providers.short-keys.key-length", this::lengthOfTheProvidersKey);
     probes.put(
         "payment.providers.short-keys.tenants", () -> requestPayment(site.globex()).summary());
@@ -140,6 +154,75 @@ record SettingsProbe(Site site) {
             payment ->
                 payment.amountMinor() + ": " + sendWithKey(financeUser.markPaid(payment)).summary())
         .collect(Collectors.joining(", "));
+  }
+
+  /** Approves a part payment that still fits its order, although the order's balance changed. */
+  private String approveAfterAnotherPayment() {
+    String order =
+        place(json("{'partialPayments':true,") + invoiceBody(100_000).substring(1)).orderId();
+    Settlement payment = new Settlement("bank", randomId(), order, 60_000, "EUR");
+    Answer request = sendWithKey(clientWithRole("finance").markPaid(payment)).assertStatus(202);
+    sendWithKey(site.acme().pay(payment.withReference(randomId()).withAmount(100)))
+        .assertStatus(201);
+    String path = Schema39Writer.APPROVALS + request.json().getString("id");
+    Api approver = clientWithRole("finance");
+    String response = sendWithKey(approver.post(path + "/approval")).summary();
+    return response + ", " + approver.get(path).send().json().getString("status");
+  }
+
+  private String negotiateHttp2() {
+    HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_2).build();
+    return new Call(
+            client, site.server().uri("/health/live"), "GET", HttpRequest.BodyPublishers.noBody())
+        .send()
+        .response()
+        .version()
+        .name();
+  }
+
+  /** Opens a connection, and sends an order without the end of its body. */
+  private Wire beginAnOrder() {
+    return Wire.to(site.server())
+        .send(
+            """
+            POST %s HTTP/1.1
+            Host: localhost
+            Authorization: Bearer %s
+            Idempotency-Key: %s
+            Content-Type: application/json
+            Content-Length: 100
+
+            {"""
+                .formatted(Api.ORDERS, Api.ACME, randomId()));
+  }
+
+  /** Without the setting, the server waits for a minute. */
+  private String pauseInARequest() {
+    long startNanos = System.nanoTime();
+    try (Wire caller = beginAnOrder()) {
+      caller.answer();
+    }
+    return Duration.ofNanos(System.nanoTime() - startNanos).compareTo(Duration.ofSeconds(50)) < 0
+        ? "disconnected early"
+        : "disconnected after a minute";
+  }
+
+  /** Adds slow callers until the node disconnects some, and returns the limit that it logs. */
+  private String addSlowCallers() {
+    List<Wire> callers = new ArrayList<>();
+    try {
+      return await("the limit of slow callers")
+          .until(
+              () -> {
+                callers.add(beginAnOrder());
+                return SLOW_CALLERS_WARNING.matcher(site.server().log()).results().findFirst();
+              },
+              Optional::isPresent)
+          .map(warning -> "disconnects above " + warning.group(1))
+          .orElseThrow();
+    } finally {
+      callers.forEach(Wire::close);
+    }
   }
 
   private static Answer requestPayment(Api shop) {

@@ -27,8 +27,9 @@ import org.justonce.it.rig.TestBedExtension;
 
 /**
  * Tests that an application that embeds the library (the "host", here the example {@code bank})
- * gets the same results as with released versions. The recordings "schema-39" and "schema-55" are
- * those of 1.0.0 and 1.1.0. A case name lists an endpoint, an action and an optional JAX-RS filter.
+ * gets the same results as with released versions. The recordings "schema-39", "schema-55" and
+ * "schema-71" are those of 1.0.0, 1.1.0 and 1.2.0. A case name lists an endpoint, an action and an
+ * optional JAX-RS filter.
  */
 @OwnServers
 @ExtendWith(TestBedExtension.class)
@@ -64,6 +65,11 @@ abstract class ReleasedHostContract {
   @Test
   void theDefaultResultsMatchVersion110() {
     assertResultsOf("schema-55", defaultResults);
+  }
+
+  @Test
+  void theDefaultResultsMatchVersion120() {
+    assertResultsOf("schema-71", defaultResults);
   }
 
   @Test
@@ -149,7 +155,7 @@ abstract class ReleasedHostContract {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"schema-39", "schema-55"})
+  @ValueSource(strings = {"schema-39", "schema-55", "schema-71"})
   void aRetryAfterTheUpgradeGetsTheFirstResponse(String release) {
     restoreRecordsOf(release);
 
@@ -170,7 +176,8 @@ abstract class ReleasedHostContract {
         "schema-39 | state = 'PROCESSING', lease_until = expires_at | 409 idempotency-request-in-progress | []",
         "schema-39 | fingerprint = left(fingerprint, -8) | 200 done | [entry]",
         "schema-39 | expires_at = now() | 200 done | [entry]",
-        "schema-55 | state = state | replayed 200 done | []"
+        "schema-55 | state = state | replayed 200 done | []",
+        "schema-71 | state = state | replayed 200 done | []"
       })
   void aRetryBehindALoginFilterDoesNotRunAgainAfterTheUpgrade(
       String release, String sqlAssignment, String response, String expectedRows) {

@@ -24,7 +24,7 @@ import org.justonce.it.rig.TestBedExtension;
 
 /**
  * Tests that JMS senders get the same replies from this build as from each earlier release. The
- * recordings "schema-39" and "schema-55" are those of versions 1.0.0 and 1.1.0.
+ * recordings "schema-39", "schema-55" and "schema-71" are those of versions 1.0.0, 1.1.0 and 1.2.0.
  */
 @Tag("landing")
 @ExtendWith(TestBedExtension.class)
@@ -45,7 +45,7 @@ class ReleasedSendersIT {
     AppServer server = bed.onPostgres().server();
     Map<String, String> results =
         runSenders(server, "schema-55", RecordedResults.of("schema-55", RECORDING_NAME).expected());
-    for (String release : List.of("schema-39", "schema-55")) {
+    for (String release : List.of("schema-39", "schema-55", "schema-71")) {
       assertThat(results)
           .as(release)
           .containsAllEntriesOf(RecordedResults.of(release, RECORDING_NAME).expected());
