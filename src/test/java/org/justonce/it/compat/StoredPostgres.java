@@ -52,6 +52,15 @@ record StoredPostgres(PostgresDatabase database) implements StoredDatabase {
       WHERE relnamespace = CAST('public' AS regnamespace) AND relkind = 'r' AND reloptions IS NOT NULL
       ORDER BY relname""";
 
+  private static final String FUNCTION_DDL_QUERY =
+      """
+      SELECT pg_get_functiondef(oid) FROM pg_proc
+      WHERE pronamespace = CAST('public' AS regnamespace) ORDER BY proname""";
+
+  /** The script creates the triggers last, so that they do not count the restored rows again. */
+  private static final String TRIGGER_DDL_QUERY =
+      "SELECT pg_get_triggerdef(oid) FROM pg_trigger WHERE NOT tgisinternal ORDER BY tgname";
+
   @Override
   public ServerSetup serverSetup(String name, Path war) {
     return ServerSetup.postgres(name, war, database);
@@ -78,6 +87,8 @@ record StoredPostgres(PostgresDatabase database) implements StoredDatabase {
     script.addAll(rows.run(CONSTRAINT_DDL_QUERY));
     script.addAll(rows.run(INDEX_DDL_QUERY));
     script.addAll(rows.run(TABLE_OPTIONS_QUERY));
+    script.addAll(rows.run(FUNCTION_DDL_QUERY));
+    script.addAll(rows.run(TRIGGER_DDL_QUERY));
     UncheckedIo.run(
         () -> Files.writeString(scriptFile(snapshotFolder), String.join(";\n", script) + ";\n"));
   }
