@@ -3,6 +3,7 @@ package org.justonce.it.compat;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonReader;
+import jakarta.json.JsonValue;
 import jakarta.json.JsonWriter;
 import jakarta.json.JsonWriterFactory;
 import jakarta.json.stream.JsonGenerator;
@@ -16,8 +17,11 @@ import java.sql.SQLException;
 import java.sql.Types;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -44,6 +48,8 @@ record ReleasedData(Path snapshotFolder, Path folder, StoredDatabase database) {
 
   /** The optional field of {@code memory.json} with the server settings that the snapshot needs. */
   static final String SETTINGS_FIELD = "settings";
+
+  static final String TIME_ZONE_SETTING = "justonce.time-zone";
 
   /** Matches the timestamps to shift. It excludes the year 9999, which stands for "never". */
   static final Pattern INSTANT = Pattern.compile("2\\d{3}-\\d\\d-\\d\\dT[0-9:.]+Z");
@@ -130,7 +136,7 @@ record ReleasedData(Path snapshotFolder, Path folder, StoredDatabase database) {
 
   /**
    * Restores the snapshot as if the release had stopped just now: shifts all timestamps in the
-   * database by the snapshot's age, then applies {@code change}.
+   * database by the snapshot's age, moves the journal's days along, then applies {@code change}.
    *
    * @return the amount by which the timestamps were shifted
    */
@@ -139,12 +145,24 @@ record ReleasedData(Path snapshotFolder, Path folder, StoredDatabase database) {
     packedBroker().unpack(brokerFolder());
     Instant stoppedAt = Instant.parse(recordedValues().getString(STOPPED_AT));
     Duration age = Duration.ofSeconds(stoppedAt.until(Instant.now(), ChronoUnit.SECONDS));
+    long days = calendarDaysOf(age);
     database.withDataSource(
         dataSource -> {
-          shiftDatabaseTimes(dataSource, age);
+          shiftDatabaseTimes(dataSource, age, days);
           change.accept(new JdbcRows(dataSource));
         });
     return age;
+  }
+
+  /** Returns how many days have begun in the business time zone since the release stopped. */
+  long calendarDaysOf(Duration age) {
+    JsonObject recorded = recordedValues();
+    JsonObject settings =
+        recorded.getOrDefault(SETTINGS_FIELD, JsonValue.EMPTY_JSON_OBJECT).asJsonObject();
+    ZoneId zone = ZoneId.of(settings.getString(TIME_ZONE_SETTING, "UTC"));
+    Instant stoppedAt = Instant.parse(recorded.getString(STOPPED_AT));
+    return ChronoUnit.DAYS.between(
+        LocalDate.ofInstant(stoppedAt, zone), LocalDate.ofInstant(stoppedAt.plus(age), zone));
   }
 
   /** Shifts every timestamp in the text. */
@@ -166,14 +184,29 @@ record ReleasedData(Path snapshotFolder, Path folder, StoredDatabase database) {
         .toList();
   }
 
-  private static void shiftDatabaseTimes(DataSource dataSource, Duration offset) {
+  /** Returns one update for each day, sorted so that no day moves onto one that is still there. */
+  private static List<String> bookingDayUpdates(Rows rows, String table, long days) {
+    Comparator<LocalDate> order = days > 0 ? Comparator.reverseOrder() : Comparator.naturalOrder();
+    return rows
+        .run("SELECT DISTINCT booking_day FROM " + table + " WHERE booking_day IS NOT NULL")
+        .stream()
+        .map(LocalDate::parse)
+        .sorted(order)
+        .map(
+            day ->
+                "UPDATE %s SET booking_day = '%s' WHERE booking_day = '%s'"
+                    .formatted(table, day.plusDays(days), day))
+        .toList();
+  }
+
+  private static void shiftDatabaseTimes(DataSource dataSource, Duration offset, long days) {
     Rows rows = new JdbcRows(dataSource);
-    for (String change : timestampUpdates(dataSource, offset)) {
+    for (String change : timestampUpdates(dataSource, offset, days)) {
       rows.run(change);
     }
   }
 
-  private static List<String> timestampUpdates(DataSource dataSource, Duration offset) {
+  private static List<String> timestampUpdates(DataSource dataSource, Duration offset, long days) {
     try (Connection connection = dataSource.getConnection();
         ResultSet columns =
             connection.getMetaData().getColumns(null, connection.getSchema(), "%", "%")) {
@@ -188,6 +221,9 @@ record ReleasedData(Path snapshotFolder, Path folder, StoredDatabase database) {
                       offset.toSeconds()));
         } else if (columns.getString("COLUMN_NAME").equalsIgnoreCase("authorization_json")) {
           changes.addAll(captureDeadlineUpdates(new JdbcRows(dataSource), offset));
+        } else if (columns.getString("COLUMN_NAME").equalsIgnoreCase("booking_day")) {
+          changes.addAll(
+              bookingDayUpdates(new JdbcRows(dataSource), columns.getString("TABLE_NAME"), days));
         }
       }
       return changes;

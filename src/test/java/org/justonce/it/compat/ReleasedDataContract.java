@@ -11,9 +11,11 @@ import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -41,12 +43,19 @@ abstract class ReleasedDataContract {
   /** The durable subscription to order events, which was created before the first order. */
   static final String SUBSCRIBER = "since-the-release";
 
+  /** The fields that hold a day of the journal. */
+  private static final Set<String> JOURNAL_DAY_FIELDS = Set.of("day", "journalFrom");
+
+  /** This field is not compared: it is the day of a timestamp that may shift across midnight. */
+  private static final String UNSTABLE_DAY_FIELD = "journalTo";
+
   final UpgradeStubs stubs;
 
   /** The ids, requests and responses that were recorded when the snapshot was written. */
   final JsonObject recordedValues;
 
   private final Duration snapshotAge;
+  private final long snapshotAgeDays;
   final AppServer server;
   private final Api operator;
 
@@ -65,6 +74,7 @@ abstract class ReleasedDataContract {
   ReleasedDataContract(TestBed bed, ReleasedData data, String name, Consumer<Rows> beforeStart) {
     this.recordedValues = data.recordedValues();
     this.snapshotAge = data.restore(beforeStart);
+    this.snapshotAgeDays = data.calendarDaysOf(snapshotAge);
     this.stubs = new UpgradeStubs(bed);
     ServerSetup setup = stubs.addTo(data.serverSetup(name, TestArchive.product()));
     this.server =
@@ -104,11 +114,19 @@ abstract class ReleasedDataContract {
   void storedDataReadsTheSameAfterTheUpgrade() {
     for (JsonObject recorded : recorded("seen")) {
       RecordedRequest request = RecordedRequest.fromJson(recorded);
-      JsonValue expected = withShiftedTimes(recorded.get("answer"));
-      assertThat(withoutNewFields(initialResponses.get(request), expected))
-          .as(request.path())
-          .isEqualTo(expected);
+      assertReadsAsRecorded(request.path(), initialResponses.get(request), recorded.get("answer"));
     }
+  }
+
+  /** Asserts that a value equals the release's, apart from new fields and the snapshot's age. */
+  void assertReadsAsRecorded(String description, JsonValue current, JsonValue recorded) {
+    JsonValue expected = withShiftedTimes(recorded);
+    assertThat(withoutNewFields(current, expected)).as(description).isEqualTo(expected);
+  }
+
+  /** Returns the day to which the restore has moved a day of the release's journal. */
+  String shiftedDay(String recordedDay) {
+    return LocalDate.parse(recordedDay).plusDays(snapshotAgeDays).toString();
   }
 
   @Test
@@ -152,7 +170,14 @@ abstract class ReleasedDataContract {
   private JsonValue withShiftedTimes(JsonValue value) {
     if (value instanceof JsonObject object) {
       JsonObjectBuilder shifted = Json.createObjectBuilder();
-      object.forEach((name, field) -> shifted.add(name, withShiftedTimes(field)));
+      object.forEach(
+          (name, field) -> {
+            if (JOURNAL_DAY_FIELDS.contains(name)) {
+              shifted.add(name, shiftedDay(object.getString(name)));
+            } else if (!name.equals(UNSTABLE_DAY_FIELD)) {
+              shifted.add(name, withShiftedTimes(field));
+            }
+          });
       return shifted.build();
     }
     if (value instanceof JsonArray array) {
@@ -226,9 +251,8 @@ abstract class ReleasedDataContract {
     await("all events are sent")
         .until(
             () ->
-                Stream.of("", "&order=OLDEST")
-                    .flatMap(
-                        sortParameter -> items("/outbox-events?limit=200" + sortParameter).stream())
+                Stream.of("", "&order=OLDEST", "&state=WAITING", "&state=BEING_SENT")
+                    .flatMap(parameter -> items("/outbox-events?limit=200" + parameter).stream())
                     .map(event -> event.getString("state"))
                     .allMatch(List.of("SENT", "PARKED")::contains));
     Map<String, List<String>> eventsByOrder =

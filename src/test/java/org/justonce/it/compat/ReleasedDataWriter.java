@@ -38,7 +38,7 @@ import org.justonce.it.rig.WebhookSender;
  * pass its WAR as {@code -Drelease.war}:
  *
  * <pre>
- * ./mvnw verify -Dit.test=ReleasedDataWriter -Drelease=schema-55
+ * ./mvnw verify -Dit.test=ReleasedDataWriter -Drelease=schema-71
  * </pre>
  */
 class ReleasedDataWriter {
@@ -85,22 +85,25 @@ class ReleasedDataWriter {
   private void write(ReleasedData data, String name) {
     Map<String, String> requiredSettings = new TreeMap<>(Schema39Writer.SETTINGS);
     requiredSettings.putAll(Schema55Writer.SETTINGS);
+    requiredSettings.putAll(Schema71Writer.SETTINGS);
     JsonObject settings = Json.createObjectBuilder(requiredSettings).build();
     recordedValues.add(ReleasedData.SETTINGS_FIELD, settings);
     ServerSetup setup =
         ReleasedData.withSettings(settings, stubs.addTo(data.serverSetup(name, archive())))
             .with("justonce.idempotency.lease", "PT3S");
-    server = bed.start(setup);
+    server = bed.start(Schema71Writer.onTheDayBefore(setup));
     EventSubscription.openEmbedded(setup.brokerUrl(), ReleasedDataContract.SUBSCRIBER);
     useAllChannels();
     Schema30Writer schema30 =
         new Schema30Writer(server, shopApiKey, this::postAndRecord, recordedValues, pathsToRecord);
     schema30.write();
+    Schema71Writer.writeTheDayBefore(server, recordedValues);
     interruptPaymentRequest();
     String expireSql = "UPDATE customer_order SET expires_at = created_at WHERE id = ?";
     data.database().withDataSource(rows -> new JdbcRows(rows).run(expireSql, orderId("expired")));
     data.database().withDataSource(rows -> Schema39Writer.addAccountant(new JdbcRows(rows)));
     data.database().withDataSource(rows -> Schema55Writer.prepare(new JdbcRows(rows)));
+    data.database().withDataSource(rows -> Schema71Writer.addFinanceKeys(new JdbcRows(rows)));
     StripeServer stripe = bed.keep(new StripeServer());
 
     // Artemis rejects messages with this property, so new events stay in the outbox
@@ -124,17 +127,24 @@ class ReleasedDataWriter {
     holdsWriter.write();
     holdsWriter.writeStripeHold(stripe.ledger);
     schema55.write();
+    Schema71Writer schema71 =
+        new Schema71Writer(schema55, new BooksClient(namedOrders), recordedValues, pathsToRecord);
+    schema71.write();
     schema55.recordExpectedState();
     holdsWriter.leaveOutcomesUnknown();
     leaveWorkPending();
+    schema71.recordExpectedState();
     recordExpectedState();
     provider.stopResponding();
     schema30.leaveARefundUnanswered(new Api(server, shopApiKey), provider);
+    schema71.leaveAnEntryUnposted();
     server.stop();
     data.database()
         .withDataSource(rows -> Schema39Writer.assertSecretsAreEncrypted(new JdbcRows(rows)));
     data.database()
         .withDataSource(rows -> Schema55Writer.assertNewTablesHaveRows(new JdbcRows(rows)));
+    data.database()
+        .withDataSource(rows -> Schema71Writer.assertNewTablesHaveRows(new JdbcRows(rows)));
     data.save(recordedValues.build());
   }
 

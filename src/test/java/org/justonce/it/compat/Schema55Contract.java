@@ -8,6 +8,7 @@ import static org.justonce.it.compat.UpgradeStubs.BANK_PROVIDER;
 import jakarta.json.JsonObject;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,7 +29,11 @@ abstract class Schema55Contract extends Schema55HoldsContract {
   private final JsonObject totalsAtTheStart;
 
   Schema55Contract(TestBed bed, ReleasedData data, String name) {
-    super(bed, data, name, rows -> prepare(rows, data.recordedValues()));
+    this(bed, data, name, rows -> {});
+  }
+
+  Schema55Contract(TestBed bed, ReleasedData data, String name, Consumer<Rows> beforeStart) {
+    super(bed, data, name, beforeStart.andThen(rows -> prepare(rows, data.recordedValues())));
     totalsAtTheStart = orders.totals(Schema55Writer.IDLE_PROVIDERS);
   }
 
@@ -47,6 +52,11 @@ abstract class Schema55Contract extends Schema55HoldsContract {
 
   private String postAs(String apiKey, String path, String body) {
     return new Api(server, apiKey).post(path, json(body)).send().summary();
+  }
+
+  /** Returns the states, by order, that a full refund leaves only in a later release's data. */
+  Map<String, String> refundedStatesThatDiffer() {
+    return Map.of();
   }
 
   @Test
@@ -98,7 +108,7 @@ abstract class Schema55Contract extends Schema55HoldsContract {
   void theBalanceIsRefundedUnderTheOriginalProviderReference(
       String order, int refundableMinor, String providerRef, String state) {
     refundExactBalance(order, refundableMinor);
-    orders.awaitState(order, state);
+    orders.awaitState(order, refundedStatesThatDiffer().getOrDefault(order, state));
     assertThat(stubs.cardProvider().callsAbout(orders.id(order)))
         .containsExactly("refund " + refundableMinor + " " + providerRef);
   }

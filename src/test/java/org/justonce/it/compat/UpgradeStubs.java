@@ -16,13 +16,19 @@ record UpgradeStubs(KeyedProvider provider, KeyedProvider cardProvider, BackendS
   static final String FLAKY_PROVIDER = "flaky-pay";
   static final String BANK_PROVIDER = "wire";
 
+  /** The same stub also serves these two providers, whose payments operators have corrected. */
+  static final String GIRO_PROVIDER = "giro";
+
+  static final String WALLET_PROVIDER = "wallet";
+
   UpgradeStubs(TestBed bed) {
     this(bed.keep(new KeyedProvider()), bed.keep(new KeyedProvider()), bed.keep(new BackendStub()));
   }
 
   ServerSetup addTo(ServerSetup server) {
     ServerSetup setup = server;
-    for (String name : List.of(CARD_PROVIDER, FLAKY_PROVIDER, BANK_PROVIDER)) {
+    for (String name :
+        List.of(CARD_PROVIDER, FLAKY_PROVIDER, BANK_PROVIDER, GIRO_PROVIDER, WALLET_PROVIDER)) {
       String prefix = "justonce.payment.providers." + name;
       setup =
           setup
