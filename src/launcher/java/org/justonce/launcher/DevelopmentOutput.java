@@ -35,7 +35,7 @@ final class DevelopmentOutput {
         Console        %1$s/admin/
         API reference  %1$s/openapi/ui/
       %2$s
-      Next, start the example shop in a second terminal: ./mvnw -q -Pshop
+      Next, start the example shop in a second terminal: %3$s./mvnw -q -Pshop
       """;
 
   private final Path logFile;
@@ -96,10 +96,18 @@ final class DevelopmentOutput {
     }
     if (startLog.hasStarted() && !startLog.hasFailed() && address != null) {
       isReady = true;
-      boolean hasLogin = settings.get("dev-data").filter(Boolean::parseBoolean).isPresent();
-      out.print(
-          READY.formatted(address, hasLogin ? "  Log in with    the API key demo-key-ops\n" : ""));
+      printAddresses();
     }
+  }
+
+  private void printAddresses() {
+    boolean hasLogin = settings.get("dev-data").filter(Boolean::parseBoolean).isPresent();
+    String port = address.substring(address.lastIndexOf(':') + 1);
+    out.print(
+        READY.formatted(
+            address,
+            hasLogin ? "  Log in with    the API key demo-key-ops\n" : "",
+            port.equals("9080") ? "" : "JUSTONCE_HTTP_PORT=" + port + " "));
   }
 
   boolean hasFailed() {

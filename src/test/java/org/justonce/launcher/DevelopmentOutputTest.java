@@ -73,10 +73,17 @@ class DevelopmentOutputTest {
               API reference  http://127.0.0.1:9180/openapi/ui/
               Log in with    the API key demo-key-ops
 
-            Next, start the example shop in a second terminal: ./mvnw -q -Pshop
+            Next, start the example shop in a second terminal: JUSTONCE_HTTP_PORT=9180 ./mvnw -q -Pshop
             """
                 .formatted(
                     Path.of("project", DevelopmentCheck.SERVER_FOLDER, "logs/messages.log")));
+  }
+
+  @Test
+  void onTheDefaultPortTheShopsCommandNeedsNoVariable() {
+    outputOf(LAUNCHING, LISTENING.replace("9180", "9080"), APPLICATION_STARTED, SERVER_STARTED);
+
+    assertThat(printed.toString(UTF_8)).contains("terminal: ./mvnw -q -Pshop");
   }
 
   @Test
