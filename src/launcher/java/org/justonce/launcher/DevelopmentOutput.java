@@ -72,7 +72,7 @@ final class DevelopmentOutput {
       out.println(text);
     } else if (isLaunched) {
       acceptFromServer(text);
-    } else if (text.startsWith("Launching ")) {
+    } else if (text.contains("Launching justonce ")) {
       isLaunched = true;
       out.println("Starting the server. Its log is " + logFile);
     } else if (text.startsWith("Downloading from ") && !hasDownloaded) {

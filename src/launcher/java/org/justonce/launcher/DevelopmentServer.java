@@ -25,12 +25,7 @@ public final class DevelopmentServer {
    */
   public static void main(String[] arguments) throws IOException, InterruptedException {
     Path project = Path.of(arguments[0]).toAbsolutePath().normalize();
-    List<String> command = new ArrayList<>(List.of(arguments).subList(1, arguments.length));
-    // Batch mode gives whole lines. The plugin's log has the server's output, also after `verify`.
-    command.addAll(1, List.of("--batch-mode", "-Dliberty-log-level=info"));
-    if (command.contains("liberty:dev")) {
-      command.add(1, "-Pdev");
-    }
+    List<String> command = mavenCommand(List.of(arguments).subList(1, arguments.length));
     try {
       Settings settings = DevelopmentCheck.settings(project, command, System.getenv());
       DevelopmentCheck.verify(project, settings);
@@ -40,6 +35,17 @@ public final class DevelopmentServer {
       System.err.println("Justonce did not start: " + e.getMessage());
       System.exit(e.exitStatus());
     }
+  }
+
+  /** Makes Maven log whole lines, and among them the server's output, which it logs as INFO. */
+  static List<String> mavenCommand(List<String> usersCommand) {
+    List<String> command = new ArrayList<>(usersCommand);
+    command.removeAll(List.of("-q", "--quiet"));
+    command.addAll(1, List.of("--batch-mode", "-Dliberty-log-level=info"));
+    if (command.contains("liberty:dev")) {
+      command.add(1, "-Pdev");
+    }
+    return command;
   }
 
   /**

@@ -171,6 +171,12 @@ class DevelopmentOutputTest {
   }
 
   @Test
+  void mavenLogsTheServersOutputEvenIfTheUserAsksForQuiet() {
+    assertThat(DevelopmentServer.mavenCommand(List.of("mvn", "-q", "liberty:run")))
+        .containsExactly("mvn", "--batch-mode", "-Dliberty-log-level=info", "liberty:run");
+  }
+
+  @Test
   @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void mavenIsStoppedWhenTheApplicationFails() {
     // Like Maven with a running server, this command would go on for good.
