@@ -562,10 +562,11 @@
           <statelessTestsetInfoReporter><disable>true</disable></statelessTestsetInfoReporter>
           <forkCount>${unit.forks}</forkCount>
           <!-- Derby compiles each statement to a class, and would keep only 100 -->
-          <argLine>${test.unverified} -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=160m -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Duser.timezone=UTC -Dderby.language.statementCacheSize=3000 -Dderby.stream.error.file=${project.build.directory}/derby.log</argLine>
+          <argLine>${test.unverified} -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=160m -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Duser.timezone=UTC -Dderby.language.statementCacheSize=3000</argLine>
           <!-- what the tests log is beside their reports -->
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <systemPropertyVariables>
+            <derby.stream.error.file>${project.build.directory}/derby.log</derby.stream.error.file>
             <unit.tier>${unit.tier}</unit.tier>
             <test.quick-polls>true</test.quick-polls>
             <jakarta.json.provider>org.eclipse.parsson.JsonProviderImpl</jakarta.json.provider>

@@ -46,7 +46,7 @@ final class CardProvider implements AutoCloseable {
           "The test provider needs port "
               + port
               + ", which is taken. Stop the shop, demo or other program that has it, or set"
-              + " DEMO_PROVIDER_PORT: "
+              + " DEMO_PROVIDER_PORT and restart the server with the provider's new URL: "
               + ServerWait.PORT_ADVICE,
           e);
     } catch (IOException e) {

@@ -45,6 +45,7 @@ final class DevelopmentOutput {
   private boolean hasDownloaded;
   private boolean isLaunched;
   private boolean isReady;
+  private boolean isStopping;
   private String address;
   private String portFailure;
 
@@ -68,7 +69,14 @@ final class DevelopmentOutput {
       return;
     }
     String text = line.substring(Math.min(INFO.length(), line.length()));
-    if (isReady) {
+    if (isStopping) {
+      return;
+    }
+    if (text.contains("CWWKE0085I")) {
+      // The server has got a signal. Whatever that interrupts is no failure of its start.
+      isStopping = true;
+      out.println("Stopping the server.");
+    } else if (isReady) {
       out.println(text);
     } else if (isLaunched) {
       acceptFromServer(text);
@@ -107,7 +115,7 @@ final class DevelopmentOutput {
         READY.formatted(
             address,
             hasLogin ? "  Log in with    the API key demo-key-ops\n" : "",
-            port.equals("9080") ? "" : "JUSTONCE_HTTP_PORT=" + port + " "));
+            DevelopmentCheck.portVariable(port)));
   }
 
   boolean hasFailed() {

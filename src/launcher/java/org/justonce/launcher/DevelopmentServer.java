@@ -25,10 +25,11 @@ public final class DevelopmentServer {
    */
   public static void main(String[] arguments) throws IOException, InterruptedException {
     Path project = Path.of(arguments[0]).toAbsolutePath().normalize();
+    List<String> mavenArguments = List.of(arguments).subList(2, arguments.length);
     List<String> command = mavenCommand(List.of(arguments).subList(1, arguments.length));
     try {
-      Settings settings = DevelopmentCheck.settings(project, command, System.getenv());
-      DevelopmentCheck.verify(project, settings);
+      Settings settings = DevelopmentCheck.settings(project, mavenArguments, System.getenv());
+      DevelopmentCheck.verify(project, settings, mavenArguments);
       System.out.println("Building Justonce.");
       System.exit(run(command, new DevelopmentOutput(project, settings, System.out)));
     } catch (StartFailure e) {

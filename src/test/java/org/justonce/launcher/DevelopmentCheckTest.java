@@ -3,6 +3,7 @@ package org.justonce.launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -12,6 +13,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,7 +40,13 @@ class DevelopmentCheckTest {
     arguments.add(OPTION + "broker.acceptor=tcp://127.0.0.1:" + Ports.free());
     arguments.addAll(List.of(options));
     Map<String, String> environment = Map.of("JUSTONCE_HTTP_PORT", String.valueOf(Ports.free()));
-    DevelopmentCheck.verify(project, DevelopmentCheck.settings(project, arguments, environment));
+    verify(arguments, environment);
+  }
+
+  private void verify(List<String> arguments, Map<String, String> environment)
+      throws IOException, StartFailure {
+    DevelopmentCheck.verify(
+        project, DevelopmentCheck.settings(project, arguments, environment), arguments);
   }
 
   @Test
@@ -56,22 +65,49 @@ class DevelopmentCheckTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "http.port=, for HTTP, JUSTONCE_HTTP_PORT=",
-    "broker.acceptor=tcp://127.0.0.1:, for its broker, justonce.broker.acceptor="
-  })
-  void aTakenPortIsNamedWithItsRemedy(String option, String purpose, String remedy)
+  @CsvSource({"true, false", "false, true", "true, true"})
+  void takenPortsAreNamedWithOneCommandThatAvoidsThemAll(boolean isHttpTaken, boolean isBrokerTaken)
       throws IOException {
-    try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      assertThatThrownBy(() -> verify(OPTION + option + taken.getLocalPort()))
-          .isInstanceOf(StartFailure.class)
-          .hasMessageContainingAll("127.0.0.1:" + taken.getLocalPort(), purpose, remedy);
+    try (ServerSocket http = listen();
+        ServerSocket broker = listen()) {
+      int httpPort = isHttpTaken ? http.getLocalPort() : Ports.free();
+      int brokerPort = isBrokerTaken ? broker.getLocalPort() : Ports.free();
+      List<String> arguments =
+          List.of(
+              "liberty:dev",
+              OPTION + "http.port=" + httpPort,
+              OPTION + "broker.acceptor=tcp://127.0.0.1:" + brokerPort);
+
+      String message = catchThrowable(() -> verify(arguments, Map.of())).getMessage();
+
+      assertThat(message.contains("HTTP needs 127.0.0.1:" + httpPort)).isEqualTo(isHttpTaken);
+      assertThat(message.contains("broker needs 127.0.0.1:" + brokerPort)).isEqualTo(isBrokerTaken);
+      Matcher remedy =
+          Pattern.compile("run: JUSTONCE_HTTP_PORT=(\\d+) \\./mvnw (liberty:dev .*)")
+              .matcher(message);
+      assertThat(remedy.find()).as(message).isTrue();
+      List<String> newArguments = List.of(remedy.group(2).split(" ", -1));
+      assertThatCode(() -> verify(newArguments, Map.of("JUSTONCE_HTTP_PORT", remedy.group(1))))
+          .doesNotThrowAnyException();
     }
   }
 
   @Test
+  void theRemedyQuotesAnArgumentWithASpace() throws IOException {
+    try (ServerSocket taken = listen()) {
+      assertThatThrownBy(
+              () -> verify(OPTION + "http.port=" + taken.getLocalPort(), "-Dnote=Ann's shop"))
+          .hasMessageEndingWith(" '-Dnote=Ann'\\''s shop'");
+    }
+  }
+
+  private static ServerSocket listen() throws IOException {
+    return new ServerSocket(Ports.free(), 1, InetAddress.getLoopbackAddress());
+  }
+
+  @Test
   void theAcceptorsPortMayBeTakenIfTheBrokerIsNotEmbedded() throws IOException {
-    try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+    try (ServerSocket taken = listen()) {
       String acceptor = OPTION + "broker.acceptor=tcp://127.0.0.1:" + taken.getLocalPort();
       assertThatCode(() -> verify(acceptor, OPTION + "broker.kind=remote"))
           .doesNotThrowAnyException();
@@ -82,7 +118,7 @@ class DevelopmentCheckTest {
   void aPortThatIsNoNumberIsReported() {
     assertThatThrownBy(() -> verify(OPTION + "http.port=http"))
         .isInstanceOf(StartFailure.class)
-        .hasMessageContaining("127.0.0.1:http for HTTP (that is no port number)");
+        .hasMessageContaining("the port of HTTP is 'http', but must be a whole number");
   }
 
   @Test

@@ -155,6 +155,15 @@ class DevelopmentOutputTest {
   }
 
   @Test
+  void ctrlCDuringTheStartIsNoFailure() {
+    DevelopmentOutput output =
+        outputOf(LAUNCHING, SERVER + "A CWWKE0085I: The JVM is exiting.", APPLICATION_FAILED);
+
+    assertThat(output.hasFailed()).isFalse();
+    assertThat(printed.toString(UTF_8).strip()).endsWith("Stopping the server.");
+  }
+
+  @Test
   void aWrongSettingIsGivenAsTheReasonOfAFailedApplication() {
     assertThat(
             outputOf(Map.of("JUSTONCE_IDEMPOTENCY_LEASE", "soon"), LAUNCHING, APPLICATION_FAILED)

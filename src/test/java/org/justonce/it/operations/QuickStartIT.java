@@ -89,7 +89,9 @@ class QuickStartIT {
           new DevelopmentRun(
               otherCopy, "liberty:run", "-Dliberty.bootstrap.justonce.data.dir=" + data)) {
         assertThat(sameData.awaitFailure())
-            .contains("another process uses the data folder " + data, "choose another folder");
+            .contains(
+                "another process uses the data folder " + data,
+                "data.dir=" + otherCopy.resolve(".data"));
       }
     }
   }
