@@ -43,7 +43,8 @@ public final class StatementLog {
     UncheckedIo.run(() -> Files.createDirectories(folder()));
     return builder
         .setServerConfig("logging_collector", "on")
-        .setServerConfig("log_directory", folder().toString())
+        // pg_ctl passes the value through a shell.
+        .setServerConfig("log_directory", "\"" + folder() + "\"")
         .setServerConfig("log_filename", "postgres.log")
         .setServerConfig("log_line_prefix", "%d=%v=");
   }
