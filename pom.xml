@@ -872,7 +872,7 @@
         <server.phase>package</server.phase>
         <it.groups>landing | in-container</it.groups>
         <it.excluded.groups>proof</it.excluded.groups>
-        <it.starts>32</it.starts>
+        <it.starts>31</it.starts>
         <it.quiet>false</it.quiet>
         <it.in-container.database>derby</it.in-container.database>
         <it.reports>${project.build.directory}/landing-reports</it.reports>
