@@ -14,7 +14,7 @@ import org.justonce.idempotency.HostRequest;
 
 /**
  * Tracks the calls of transactional beans in the transaction that claimed an idempotency key, and
- * decides from their exceptions whether that transaction commits. {@link ContextPerBean} handles
+ * decides from their exceptions whether that transaction commits. {@link OperationContext} handles
  * their entities. The "operation" is the idempotent resource method that calls the beans.
  */
 final class BeanCallTracker {
@@ -22,8 +22,9 @@ final class BeanCallTracker {
   private final TransactionSynchronizationRegistry transactions;
   private final Object transactionKey;
   private final Method operation;
-  private final ContextPerBean persistenceContext;
+  private final OperationContext persistenceContext;
   private final UninterceptedBeans uninterceptedBeans;
+  private final Compatibility compatibility;
 
   private boolean insideBean;
   private boolean beanCalledAfterRollbackMark;
@@ -37,13 +38,15 @@ final class BeanCallTracker {
   BeanCallTracker(
       TransactionSynchronizationRegistry transactions,
       Method operation,
-      ContextPerBean persistenceContext,
-      UninterceptedBeans uninterceptedBeans) {
+      OperationContext persistenceContext,
+      UninterceptedBeans uninterceptedBeans,
+      Compatibility compatibility) {
     this.transactions = transactions;
     this.transactionKey = transactions.getTransactionKey();
     this.operation = operation;
     this.persistenceContext = persistenceContext;
     this.uninterceptedBeans = uninterceptedBeans;
+    this.compatibility = compatibility;
   }
 
   /** Calls a bean that would begin a transaction if there were none. */
@@ -147,16 +150,29 @@ final class BeanCallTracker {
       return Optional.empty();
     }
     boolean declaredNoRollback = status >= 400 && endedWithNoRollbackException(causes);
-    if (status >= 500 || (fromException && !declaredNoRollback)) {
+    boolean keepsWork = declaredNoRollback && !compatibility.isVersion110();
+    if (status >= 500 || (fromException && !keepsWork)) {
       reportRollback(status, declaredNoRollback);
       transactions.setRollbackOnly();
       return Optional.empty();
     }
-    if (declaredNoRollback && persistenceContext.hasWritten()) {
+    boolean keepsWrites = keepsWork && persistenceContext.hasWritten();
+    if (keepsWrites) {
       // A 403 usually rolls back. Writes that commit must use up the key, or a retry repeats them.
       HostRequest.storeEachRejection(request);
     }
-    return persistenceContext.end(status < 400);
+    Optional<RejectionReason> rejection = persistenceContext.end(status < 400);
+    // Writes by plain JDBC cannot be seen, so each exception with a stored status is reported.
+    boolean version110RolledBack = HostRequest.isStored(status) ? fromException : keepsWrites;
+    if (version110RolledBack && rejection.isEmpty()) {
+      Warnings.logOnce(
+          operation,
+          "met an exception that is declared not to roll back, so any changes before it were"
+              + " committed. If they must be undone, make it an @ApplicationException(rollback = true),"
+              + " and take it out of dontRollbackOn."
+              + Compatibility.V1_1_HINT);
+    }
+    return rejection;
   }
 
   /** Also true if the operation caught a no-rollback exception and returned an error. */
@@ -171,7 +187,9 @@ final class BeanCallTracker {
     if (declaredNoRollback && persistenceContext.hasWritten()) {
       Warnings.logOnce(
           operation,
-          "was rolled back in spite of a declaration, because a 5xx lets the caller retry. Map the exception to a 4xx.");
+          status >= 500
+              ? "was rolled back in spite of a declaration, because a 5xx lets the caller retry. Map the exception to a 4xx."
+              : "was rolled back in spite of a declaration." + Compatibility.V1_1_IS_SET);
     } else if (HostRequest.isStored(status) && persistenceContext.hasWritten()) {
       Warnings.logOnce(
           operation,

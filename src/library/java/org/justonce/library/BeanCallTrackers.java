@@ -32,14 +32,24 @@ class BeanCallTrackers {
       return Optional.empty();
     }
     UninterceptedBeans unintercepted = application.uninterceptedBeans();
+    OperationContext context = contextFor(operation, unintercepted, keyRequired);
+    BeanCallTracker tracker =
+        new BeanCallTracker(transactions, operation, context, unintercepted, compatibility);
+    transactions.putResource(BeanCallTracker.class, tracker);
+    return Optional.of(tracker);
+  }
+
+  private OperationContext contextFor(
+      Method operation, UninterceptedBeans unintercepted, boolean keyRequired) {
+    if (compatibility.isVersion110()) {
+      return new Version110Context(operation, entityManager, unintercepted, keyRequired);
+    }
     ContextPerBean context =
-        new ContextPerBean(operation, entityManager, unintercepted, keyRequired, compatibility);
+        new ContextPerBean(operation, entityManager, unintercepted, keyRequired);
     if (!application.isTransactional(operation)) {
       context.watchQueries();
     }
-    BeanCallTracker tracker = new BeanCallTracker(transactions, operation, context, unintercepted);
-    transactions.putResource(BeanCallTracker.class, tracker);
-    return Optional.of(tracker);
+    return context;
   }
 
   /** Returns the tracker of the calling thread's transaction, if any. */

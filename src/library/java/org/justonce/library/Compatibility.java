@@ -21,6 +21,9 @@ class Compatibility {
   /** The last sentence of a log entry about behaviour that differs from version 1.1.0. */
   static final String V1_1_HINT = " For the behaviour of 1.1.0, set " + SETTING + "=1.1.0.";
 
+  /** The last sentence of a log entry about behaviour that only the setting 1.1.0 causes. */
+  static final String V1_1_IS_SET = " This is the behaviour of " + SETTING + "=1.1.0.";
+
   private final String version = readVersion();
 
   /** Whether the application has chosen the behaviour of 1.0.0. */
@@ -28,10 +31,7 @@ class Compatibility {
     return version.equals("1.0.0");
   }
 
-  /**
-   * Whether 1.1.0 is chosen, which detaches the application's JPA entities between transactional
-   * beans even in operations that require a key.
-   */
+  /** Whether the application has chosen the behaviour of 1.1.0. */
   boolean isVersion110() {
     return version.equals("1.1.0");
   }
@@ -39,6 +39,11 @@ class Compatibility {
   /** Like {@link #isVersion100}, but usable before beans exist. Throws for an unknown version. */
   static boolean isVersion100Configured() {
     return new Compatibility().isVersion100();
+  }
+
+  /** Like {@link #isVersion110}, but usable before beans exist. Throws for an unknown version. */
+  static boolean isVersion110Configured() {
+    return new Compatibility().isVersion110();
   }
 
   private static String readVersion() {

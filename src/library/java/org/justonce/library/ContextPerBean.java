@@ -24,10 +24,10 @@ import java.util.Optional;
  *       as version 1.1.0 has promised.
  * </ul>
  */
-final class ContextPerBean {
+final class ContextPerBean implements OperationContext {
 
   /** What happens to the managed entities when an outermost bean returns. */
-  private enum Mode {
+  enum Mode {
     /** The entities are flushed and detached. */
     DETACH,
     /**
@@ -36,7 +36,14 @@ final class ContextPerBean {
      */
     KEEP_MANAGED,
     /** The entities are left alone, as if the operation had begun the key's transaction itself. */
-    UNTOUCHED
+    UNTOUCHED;
+
+    static Mode initial(ManagedEntities entities, UninterceptedBeans beans, boolean keyRequired) {
+      if (beans.hasUninterceptedEjb() || !entities.isProviderSupported()) {
+        return UNTOUCHED;
+      }
+      return keyRequired || beans.hasBeforeCompletionObserver() ? KEEP_MANAGED : DETACH;
+    }
   }
 
   private final Method operation;
@@ -65,8 +72,7 @@ final class ContextPerBean {
       Method operation,
       EntityManager entityManager,
       UninterceptedBeans uninterceptedBeans,
-      boolean keyRequired,
-      Compatibility compatibility) {
+      boolean keyRequired) {
     this.operation = operation;
     this.entityManager = entityManager;
     this.managedEntities = new ManagedEntities(entityManager);
@@ -74,17 +80,10 @@ final class ContextPerBean {
     this.uninterceptedBeans = uninterceptedBeans;
     this.originalFlushMode = entityManager.getFlushMode();
     this.keyRequired = keyRequired;
-    this.sharesContext = keyRequired && !compatibility.isVersion110();
-    if (uninterceptedBeans.hasUninterceptedEjb() || !managedEntities.isProviderSupported()) {
-      mode = Mode.UNTOUCHED;
-    } else {
-      mode =
-          keyRequired || uninterceptedBeans.hasBeforeCompletionObserver()
-              ? Mode.KEEP_MANAGED
-              : Mode.DETACH;
-      if (!keyRequired) {
-        keepQueriesFromFlushing();
-      }
+    this.sharesContext = keyRequired;
+    this.mode = Mode.initial(managedEntities, uninterceptedBeans, keyRequired);
+    if (mode != Mode.UNTOUCHED) {
+      keepQueriesFromFlushing();
     }
   }
 
@@ -100,7 +99,7 @@ final class ContextPerBean {
    * are saved is decided when the operation ends, so the query does not see them.
    */
   private void beforeQuery() {
-    if (operationEnded || (keyRequired && !beanCalled)) {
+    if (operationEnded) {
       return;
     }
     if (!insideBean) {
@@ -122,7 +121,8 @@ final class ContextPerBean {
     }
   }
 
-  void beforeBean(InvocationContext beanCall) {
+  @Override
+  public void beforeBean(InvocationContext beanCall) {
     if (mode != Mode.UNTOUCHED) {
       entityManager.setFlushMode(originalFlushMode);
       detachedEntities.recordMergesByOperation();
@@ -156,7 +156,7 @@ final class ContextPerBean {
     if (hasInterceptors || sharesContext) {
       mode = Mode.KEEP_MANAGED;
     }
-    if (keyRequired && sharesContext && !managedEntities.dirtyEntities().isEmpty()) {
+    if (keyRequired && !managedEntities.dirtyEntities().isEmpty()) {
       Warnings.logOnce(
           operation,
           "changes an entity and then calls a bean. The entity stays managed, so beans see the change,"
@@ -174,8 +174,8 @@ final class ContextPerBean {
         || ((mode == Mode.DETACH || !beanCalled) && managedEntities.hasEntityWrittenByHibernate());
   }
 
-  /** Flushes the bean's changes. An exception from the flush reaches the caller. */
-  void afterBean(InvocationContext beanCall) {
+  @Override
+  public void afterBean(InvocationContext beanCall) {
     insideBean = false;
     if (mode == Mode.UNTOUCHED) {
       return;
@@ -199,8 +199,8 @@ final class ContextPerBean {
     }
   }
 
-  /** Whether the operation or its beans have written through the entity manager. */
-  boolean hasWritten() {
+  @Override
+  public boolean hasWritten() {
     return wroteInsideBean
         || (managedEntities.isProviderSupported()
             && (managedEntities.hasFlushedWrites()
@@ -208,12 +208,9 @@ final class ContextPerBean {
                 || (mode != Mode.DETACH && !managedEntities.dirtyEntities().isEmpty())));
   }
 
-  /**
-   * Saves or drops what the operation has changed outside its beans, and logs a warning.
-   *
-   * @return the reason to reject the request, if a change should be saved and cannot be
-   */
-  Optional<RejectionReason> end(boolean succeeded) {
+  /** Saves or drops what the operation has changed outside its beans, and logs a warning. */
+  @Override
+  public Optional<RejectionReason> end(boolean succeeded) {
     operationEnded = true;
     if (mode != Mode.UNTOUCHED) {
       entityManager.setFlushMode(originalFlushMode);
@@ -236,19 +233,24 @@ final class ContextPerBean {
       Warnings.logOnce(
           operation,
           "writes outside its transactional beans, which works only with a key. Add @Transactional."
-              + Compatibility.V1_0_HINT);
+              + Compatibility.V1_0_HINT
+              + Compatibility.V1_1_HINT);
       return Optional.empty();
     }
-    for (String attribute : detachedEntities.changedAttributes()) {
+    warnOfDroppedChanges(operation, detachedEntities, Compatibility.V1_0_HINT);
+    return Optional.empty();
+  }
+
+  static void warnOfDroppedChanges(Method operation, DetachedEntities entities, String hint) {
+    for (String attribute : entities.changedAttributes()) {
       Warnings.logOnce(
           operation,
           "changed "
               + attribute
               + " outside its transactional beans, and the key's transaction did not save that."
               + " To save it, add @Transactional."
-              + Compatibility.V1_0_HINT);
+              + hint);
     }
-    return Optional.empty();
   }
 
   private boolean reliesOnKeyTransaction(boolean succeeded) {

@@ -26,6 +26,10 @@ public class LibraryFeature implements Feature {
   static final List<Class<?>> EARLY_PROVIDERS =
       List.of(EarlyFilters.CallerFilter.class, EarlyFilters.ClaimFilter.class);
 
+  /** The providers that are required only to emulate library version 1.1.0. */
+  static final List<Class<?>> EARLY_RECORDERS =
+      List.of(EarlyFilters.StatusRecorder.class, EarlyFilters.BodyRecorder.class);
+
   /** All other providers in the library's jar. */
   static final List<Class<?>> PROVIDERS =
       List.of(
@@ -45,7 +49,8 @@ public class LibraryFeature implements Feature {
     if (configuration.getRuntimeType() != RuntimeType.SERVER) {
       return false;
     }
-    Stream.concat(PROVIDERS.stream(), EARLY_PROVIDERS.stream())
+    Stream.of(PROVIDERS, EARLY_PROVIDERS, EARLY_RECORDERS)
+        .flatMap(List::stream)
         .filter(provider -> !configuration.isRegistered(provider))
         .forEach(context::register);
     return true;

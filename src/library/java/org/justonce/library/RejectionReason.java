@@ -30,7 +30,11 @@ enum RejectionReason {
       "it changed an entity outside its transactional beans, and the change concerns a relationship, or"
           + " a query or a bean may have used the old value. To save the change, put @Transactional on"
           + " the operation. Otherwise change a copy."
-          + Compatibility.V1_0_HINT);
+          + Compatibility.V1_0_HINT),
+  CHANGE_OUTSIDE_BEANS(
+      "it changed or persisted an entity outside its transactional beans. To save the change, put"
+          + " @Transactional on the operation. Otherwise change a copy."
+          + Compatibility.V1_1_IS_SET);
 
   private static final Log LOG = Log.of(RejectionReason.class);
 

@@ -17,10 +17,15 @@ import jakarta.ws.rs.ext.Provider;
 import jakarta.ws.rs.ext.WriterInterceptor;
 import jakarta.ws.rs.ext.WriterInterceptorContext;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.platform.AnswerException;
+import org.justonce.platform.Log;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StandaloneMode;
@@ -38,6 +43,15 @@ import org.justonce.platform.StandaloneMode;
 @ApplicationScoped
 @Priority(Integer.MIN_VALUE)
 public class AnswerRecorder implements ContainerResponseFilter, WriterInterceptor {
+
+  private static final Log LOG = Log.of(AnswerRecorder.class);
+
+  private static final String ROLLED_BACK_BY_A_FILTER =
+      " was rolled back, because a response filter set an error status. To ignore filters with a"
+          + " priority below Priorities.USER, set justonce.idempotency.compatibility=1.1.0.";
+
+  /** The names of the operations for which that warning was logged. */
+  private final Set<String> rolledBackByAFilter = ConcurrentHashMap.newKeySet();
 
   @Context private HttpServletRequest request;
 
@@ -62,18 +76,42 @@ public class AnswerRecorder implements ContainerResponseFilter, WriterIntercepto
   @Override
   public void filter(ContainerRequestContext context, ContainerResponseContext response) {
     ProtectedRequest state = ProtectedRequest.of(request);
-    ProtectedCall call = state.call;
     if (state.replayedResponse != null && responsesMayBeRewritten) {
       state.finishedResponse =
           FinishedResponse.replaying(state.replayedResponse, state.replayedResponse.isVerbatim());
-    } else if (call != null && call.isClaimed()) {
-      call.answering(response);
-      if (!response.hasEntity()) {
-        state.finishedResponse = complete(call, answer(call, null, new byte[0])).orElse(null);
+      state.servletOutput.ifPresent(output -> output.replay(state.replayedResponse));
+    } else if (state.hasClaimedKey()) {
+      if (state.earlyResponse == null) {
+        noteFilteredResponse(state, response);
       }
+      completeIfEmpty(state);
+    } else if (state.finishedResponse == null) {
+      state.servletOutput.ifPresent(output -> output.sendWith(response));
     }
     if (state.finishedResponse != null) {
       state.finishedResponse.restore(response, storedHeaders.names());
+    }
+  }
+
+  private void noteFilteredResponse(ProtectedRequest state, ContainerResponseContext response) {
+    ProtectedCall call = state.call;
+    call.answering(response);
+    if (state.recordsEarly) {
+      call.ignoreOperationStatus();
+    }
+    if (responsesMayBeRewritten
+        && call.isStored(call.operationStatus())
+        && !call.isStored(response.getStatus())
+        && rolledBackByAFilter.add(call.operation().name())) {
+      LOG.warn(call.operation().name() + ROLLED_BACK_BY_A_FILTER);
+    }
+    state.servletOutput.ifPresent(output -> output.mergeInto(response));
+  }
+
+  /** No writer interceptor runs for a response without an entity. */
+  private void completeIfEmpty(ProtectedRequest state) {
+    if (!state.call.response().hasEntity()) {
+      state.finishedResponse = complete(state, null, new byte[0]).orElse(null);
     }
   }
 
@@ -82,24 +120,68 @@ public class AnswerRecorder implements ContainerResponseFilter, WriterIntercepto
     ProtectedRequest state = ProtectedRequest.of(request);
     if (state.finishedResponse != null) {
       state.finishedResponse.write(context, storedHeaders.names());
-    } else if (state.call != null && state.call.isClaimed()) {
-      recordAndSend(state.call, context);
+    } else if (state.hasClaimedKey()) {
+      recordAndSend(state, context);
     } else {
       context.proceed();
     }
   }
 
-  private void recordAndSend(ProtectedCall call, WriterInterceptorContext context)
+  /** Announces that subclasses call {@link #filterEarly} and {@link #writeEarly}. */
+  protected void recordEarly() {
+    ProtectedRequest.of(request).recordsEarly = true;
+  }
+
+  /** Fixes the status and headers that decide and are stored, whatever later filters change. */
+  protected void filterEarly(ContainerResponseContext response) {
+    ProtectedRequest state = ProtectedRequest.of(request);
+    if (state.recordsEarly && state.replayedResponse != null) {
+      // The stored response has the work of the earlier filters already.
+      FinishedResponse.replaying(state.replayedResponse, true)
+          .restore(response, storedHeaders.names());
+    } else if (state.recordsEarly && state.hasClaimedKey()) {
+      noteFilteredResponse(state, response);
+      state.earlyResponse = statusAndHeaders(response);
+      completeIfEmpty(state);
+      if (state.hasClaimedKey() && response.getEntity() instanceof Problem) {
+        calls.rollBackIfFailed(request);
+      }
+    }
+  }
+
+  /** Fixes the body that is stored, whatever the outer writer interceptors make of it. */
+  protected void writeEarly(WriterInterceptorContext context) throws IOException {
+    ProtectedRequest state = ProtectedRequest.of(request);
+    if (state.recordsEarly && state.replayedResponse != null) {
+      byte[] body = GzipCoding.encodeLike(write(context).bytes(), state.replayedResponse.body());
+      context.getOutputStream().write(body);
+    } else if (state.recordsEarly && state.hasClaimedKey()) {
+      state.earlyBody = write(context);
+      context.getOutputStream().write(state.earlyBody.bytes());
+    } else {
+      context.proceed();
+    }
+  }
+
+  private void recordAndSend(ProtectedRequest state, WriterInterceptorContext context)
       throws IOException {
+    ProtectedCall call = state.call;
     BoundedBuffer buffer = write(context);
     byte[] written = buffer.bytes();
-    boolean whole = !buffer.isOverLimit();
-    byte[] body = whole && hasNegotiatedGzip(call) ? GzipCoding.decode(written) : written;
+    BoundedBuffer recorded = Objects.requireNonNullElse(state.earlyBody, buffer);
+    boolean whole = !buffer.isOverLimit() && !recorded.isOverLimit();
+    byte[] body = state.earlyBody == null ? written : recorded.bytes();
+    if (whole && hasNegotiatedGzip(call)) {
+      body = GzipCoding.decode(body);
+    }
     Optional<FinishedResponse> other =
         whole && body.length <= maxResponseBytes
-            ? complete(call, answer(call, context.getMediaType(), body))
+            ? complete(state, context.getMediaType(), body)
             : Optional.of(failure(call, tooLarge()));
     if (other.isEmpty()) {
+      if (state.servletOutput.isPresent()) {
+        state.servletOutput.get().writeBodyTo(context.getOutputStream());
+      }
       context.getOutputStream().write(written);
       return;
     }
@@ -124,14 +206,29 @@ public class AnswerRecorder implements ContainerResponseFilter, WriterIntercepto
   }
 
   /** Records and commits. Returns what to send instead if that fails, or the key has a response. */
-  private Optional<FinishedResponse> complete(ProtectedCall call, StoredAnswer answer) {
+  private Optional<FinishedResponse> complete(
+      ProtectedRequest state, MediaType mediaType, byte[] body) {
+    ProtectedCall call = state.call;
+    StoredAnswer answer = answer(state, mediaType, body);
+    Optional<FinishedResponse> other;
     try {
-      Optional<FinishedResponse> other = calls.complete(request, answer);
-      other.ifPresent(any -> call.removeOperationHeaders());
-      return other;
+      other =
+          calls.complete(
+              request, state.servletOutput.map(output -> output.addTo(answer)).orElse(answer));
     } catch (ProblemException e) {
       return Optional.of(failure(call, e));
     }
+    if (other.isPresent()) {
+      discardOutput(call);
+    } else if (!call.response().hasEntity()) {
+      state.servletOutput.ifPresent(output -> output.release(call.response().getStatus()));
+    }
+    return other;
+  }
+
+  private void discardOutput(ProtectedCall call) {
+    call.removeOperationHeaders();
+    ProtectedRequest.of(request).servletOutput.ifPresent(ServletOutput::discard);
   }
 
   /**
@@ -140,10 +237,10 @@ public class AnswerRecorder implements ContainerResponseFilter, WriterIntercepto
    */
   private FinishedResponse failure(ProtectedCall call, ProblemException failure) {
     Problem problem = failure.problem().withKeyAction(failure.problem().type().keyAction());
+    discardOutput(call);
     if (call.ofOperation().status() < 300 && call.response().hasEntity()) {
       throw new AnswerException(problem.toResponse());
     }
-    call.removeOperationHeaders();
     return FinishedResponse.of(problem, request.getContextPath());
   }
 
@@ -161,10 +258,12 @@ public class AnswerRecorder implements ContainerResponseFilter, WriterIntercepto
    *
    * @param mediaType which the writer may have chosen after the response filters ran; null for none
    */
-  private StoredAnswer answer(ProtectedCall call, MediaType mediaType, byte[] body) {
-    ContainerResponseContext response = call.response();
-    List<StoredAnswer.Header> headers = storedHeaders.of(response.getStringHeaders());
-    if (mediaType != null && !response.getHeaders().containsKey(HttpHeaders.CONTENT_TYPE)) {
+  private StoredAnswer answer(ProtectedRequest state, MediaType mediaType, byte[] body) {
+    ProtectedCall call = state.call;
+    boolean early = state.earlyResponse != null;
+    StoredAnswer response = early ? state.earlyResponse : statusAndHeaders(call.response());
+    List<StoredAnswer.Header> headers = new ArrayList<>(response.headers());
+    if (mediaType != null && !response.hasHeader(HttpHeaders.CONTENT_TYPE)) {
       headers.add(new StoredAnswer.Header(HttpHeaders.CONTENT_TYPE, mediaType.toString()));
     }
     Optional<ShownOnce> secrets = body.length == 0 ? Optional.empty() : call.secrets();
@@ -173,11 +272,16 @@ public class AnswerRecorder implements ContainerResponseFilter, WriterIntercepto
     if (hasNegotiatedGzip(call) || verbatim.isEmpty()) {
       headers.removeIf(header -> header.name().equalsIgnoreCase(HttpHeaders.CONTENT_ENCODING));
     }
-    if (responsesMayBeRewritten && verbatim.isPresent()) {
+    if (responsesMayBeRewritten && verbatim.isPresent() && !early) {
       headers.add(StoredAnswer.VERBATIM);
     }
     return new StoredAnswer(
-        response.getStatus(), headers, verbatim.orElseGet(() -> secrets.orElseThrow().recorded()));
+        response.status(), headers, verbatim.orElseGet(() -> secrets.orElseThrow().recorded()));
+  }
+
+  private StoredAnswer statusAndHeaders(ContainerResponseContext response) {
+    return new StoredAnswer(
+        response.getStatus(), storedHeaders.of(response.getStringHeaders()), new byte[0]);
   }
 
   private static boolean hasNegotiatedGzip(ProtectedCall call) {

@@ -141,6 +141,7 @@ public class IdempotencyFilter implements ContainerRequestFilter {
       }
       ClaimResult result = calls.beginAndClaim(request, operation, claim);
       if (result instanceof ClaimResult.Claimed) {
+        ProtectedRequest.of(request).servletOutput.ifPresent(ServletOutput::hold);
         return;
       }
       if (result instanceof ClaimResult.Completed completed) {

@@ -22,6 +22,8 @@ final class ProtectedCall {
   private boolean storesEachRejection;
   private OperationResponse ofOperation;
   private ContainerResponseContext response;
+  private int operationStatus;
+  private int filteredStatus;
 
   private ProtectedCall(ProtectedOperation operation, KeyClaim claim, FairQueue.Permit permit) {
     this.permit = permit;
@@ -107,14 +109,30 @@ final class ProtectedCall {
   /** Notes the response before the application's usual response filters. */
   void operationResponded(ContainerResponseContext unfiltered) {
     ofOperation = OperationResponse.of(unfiltered);
+    operationStatus = unfiltered.getStatus();
   }
 
   /** Notes the response after all response filters, before its body is written. */
   void answering(ContainerResponseContext filtered) {
     response = filtered;
+    filteredStatus = filtered.getStatus();
     if (ofOperation == null) {
       operationResponded(filtered);
     }
+  }
+
+  /** Lets the status after the filters decide alone, as in version 1.1.0. */
+  void ignoreOperationStatus() {
+    operationStatus = filteredStatus;
+  }
+
+  int operationStatus() {
+    return operationStatus;
+  }
+
+  /** The status after the response filters. One in the servlet response does not count. */
+  int filteredStatus() {
+    return filteredStatus;
   }
 
   OperationResponse ofOperation() {

@@ -1,5 +1,6 @@
 package org.justonce.idempotency;
 
+import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
@@ -11,7 +12,10 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
+import org.justonce.platform.KeyHeader;
 import org.justonce.platform.RequestBody;
+import org.justonce.platform.StandaloneMode;
 
 /**
  * Whatever happened to a protected call, nothing of it is left when its request ends but its time.
@@ -22,6 +26,16 @@ public class ProtectedCallGuard implements Filter {
   @Inject private ProtectedCalls calls;
   @Inject private UnprotectedCalls unprotected;
   @Inject private OperationTimer timer;
+  @Inject private KeyHeader keyHeader;
+  @Inject private StoredHeaders storedHeaders;
+  @Inject private AnswerRecorder recorder;
+
+  private boolean runsInAHost;
+
+  @Inject
+  void runIn(Instance<StandaloneMode> own) {
+    runsInAHost = own.isUnsatisfied();
+  }
 
   @Override
   public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
@@ -29,8 +43,15 @@ public class ProtectedCallGuard implements Filter {
     long arrived = System.nanoTime();
     ProtectedRequest.of(request).isGuarded = true;
     try {
-      chain.doFilter(RequestBody.keptIn((HttpServletRequest) request), response);
+      chain.doFilter(
+          RequestBody.keptIn((HttpServletRequest) request),
+          holdable((HttpServletRequest) request, (HttpServletResponse) response));
+      Optional<ServletOutput> output = ProtectedRequest.of(request).servletOutput;
+      if (output.isPresent()) {
+        output.get().respondIfStillHeld();
+      }
     } finally {
+      ProtectedRequest.of(request).servletOutput.ifPresent(ServletOutput::discard);
       unprotected.end((HttpServletRequest) request);
       calls.end((HttpServletRequest) request);
       timer.ended(
@@ -38,5 +59,15 @@ public class ProtectedCallGuard implements Filter {
           (HttpServletResponse) response,
           Duration.ofNanos(System.nanoTime() - arrived));
     }
+  }
+
+  private HttpServletResponse holdable(HttpServletRequest request, HttpServletResponse response) {
+    if (!runsInAHost || KeyHeader.isSafe(request.getMethod()) || !keyHeader.isPresent(request)) {
+      return response;
+    }
+    HeldResponse held = new HeldResponse(response, recorder.maxResponseBytes());
+    ProtectedRequest.of(request).servletOutput =
+        Optional.of(new ServletOutput(request, held, storedHeaders.names()));
+    return held;
   }
 }

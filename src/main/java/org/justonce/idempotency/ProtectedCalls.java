@@ -129,7 +129,7 @@ class ProtectedCalls {
    */
   void rollBackIfFailed(HttpServletRequest request) {
     ProtectedCall call = ProtectedCall.of(request);
-    if (!call.isStored(call.ofOperation().status())) {
+    if (!call.isStored(call.operationStatus())) {
       outcomes.count(ApiOutcome.NOT_STORED);
       end(request);
     } else if (!transaction.isActive()) {
@@ -155,7 +155,10 @@ class ProtectedCalls {
     ProtectedCall call = ProtectedCall.of(request);
     boolean repeatable = effect.isRepeatable(request);
     try {
-      if (!call.isStored(answer.status()) || !call.isStored(call.ofOperation().status())) {
+      // A status that the operation has put into the servlet response causes no rollback.
+      if (!call.isStored(call.filteredStatus())
+          || !call.isStored(call.operationStatus())
+          || (!call.isStored(answer.status()) && !transaction.isActive())) {
         outcomes.count(ApiOutcome.NOT_STORED);
         return Optional.empty();
       }
@@ -182,7 +185,7 @@ class ProtectedCalls {
       }
     }
     transaction.rollBack();
-    if (answer.status() < 400 && call.ofOperation().status() < 400) {
+    if (answer.status() < 400 && call.operationStatus() < 400) {
       throw new ProblemException(
           CommonProblem.INTERNAL_ERROR, "The transaction of the operation was rolled back.");
     }

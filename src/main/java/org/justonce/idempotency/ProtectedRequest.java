@@ -1,6 +1,7 @@
 package org.justonce.idempotency;
 
 import jakarta.servlet.ServletRequest;
+import java.util.Optional;
 import java.util.OptionalInt;
 import org.justonce.platform.FairQueue;
 
@@ -24,6 +25,18 @@ final class ProtectedRequest {
   /** The response to send regardless of the application's filters; null for none. */
   FinishedResponse finishedResponse;
 
+  /** What the operation puts into the servlet response; empty in Justonce's own WAR. */
+  Optional<ServletOutput> servletOutput = Optional.empty();
+
+  /** Whether the response is stored at the priority of version 1.1.0, before the outer filters. */
+  boolean recordsEarly;
+
+  /** The status and stored headers at that priority, with an empty body; null until then. */
+  StoredAnswer earlyResponse;
+
+  /** The body before the outer writer interceptors have changed it; null until it is written. */
+  BoundedBuffer earlyBody;
+
   /** The key namespace that version 1.0.0 used for this caller; null if it is unchanged. */
   String formerScope;
 
@@ -35,6 +48,11 @@ final class ProtectedRequest {
 
   /** The time limit of the wait for another request with the key; empty if there was no wait. */
   OptionalInt waitedSeconds = OptionalInt.empty();
+
+  /** Whether the request holds its key, and its response is yet to be stored. */
+  boolean hasClaimedKey() {
+    return call != null && call.isClaimed();
+  }
 
   static ProtectedRequest of(ServletRequest request) {
     if (request.getAttribute(ATTRIBUTE) instanceof ProtectedRequest existing) {

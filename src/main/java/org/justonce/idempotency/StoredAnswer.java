@@ -14,7 +14,8 @@ import java.util.List;
 /**
  * An answer as a record keeps it.
  *
- * @param status below 500, unless the gateway has lost the body of such an answer
+ * @param status below 500, unless the body of such a response is lost, or the operation has put the
+ *     status into the servlet response
  * @param headers in the order of the first answer
  * @param body the bytes before any content coding; empty when the answer had no body
  */
@@ -26,12 +27,22 @@ public record StoredAnswer(int status, List<Header> headers, byte[] body) {
   /** Marks a record that {@link #isVerbatim}. A replay leaves this header out. */
   static final Header VERBATIM = new Header("Idempotent-Verbatim", "true");
 
+  /**
+   * Marks a response whose body is the server's error page, and holds the URL-encoded message of
+   * that page. A replay leaves this header out.
+   */
+  static final String ERROR_PAGE = "Idempotent-Error-Page";
+
   /** One header field. */
   public record Header(String name, String value) {}
 
   /** Whether it was recorded after all of the application's filters and interceptors. */
   boolean isVerbatim() {
     return headers.contains(VERBATIM);
+  }
+
+  boolean hasHeader(String name) {
+    return headers.stream().anyMatch(header -> header.name().equalsIgnoreCase(name));
   }
 
   /** The headers as the record's column holds them: a JSON array of names and values in turn. */
@@ -63,7 +74,7 @@ public record StoredAnswer(int status, List<Header> headers, byte[] body) {
   Response replay() {
     Response.ResponseBuilder response = Response.status(status);
     for (Header header : headers) {
-      if (!header.equals(VERBATIM)) {
+      if (!header.equals(VERBATIM) && !header.name().equals(ERROR_PAGE)) {
         response.header(header.name(), header.value());
       }
     }

@@ -81,6 +81,35 @@ public final class BankFilters {
         response.setStatus(202);
       } else if (isSelectedByHeader("audit", request)) {
         accounts.book(customerFromIdempotencyKey(request), "audit " + response.getStatus());
+      } else if (isSelectedByHeader("outer-error", request)) {
+        response.setStatus(503);
+      } else if (isSelectedByHeader("outer-rejection", request)) {
+        response.setStatus(409);
+      }
+    }
+  }
+
+  /** Changes responses before any filter with a usual priority does. */
+  @Provider
+  @Priority(Priorities.USER + 50)
+  public static class InnerResponses implements ContainerResponseFilter {
+    @Override
+    public void filter(ContainerRequestContext request, ContainerResponseContext response) {
+      if (isSelectedByHeader("inner-error", request)) {
+        response.setStatus(503);
+      } else if (isSelectedByHeader("inner-not-found", request) && response.getStatus() == 403) {
+        response.setStatus(404);
+      }
+    }
+  }
+
+  /** Changes responses at the default priority. */
+  @Provider
+  public static class DefaultResponses implements ContainerResponseFilter {
+    @Override
+    public void filter(ContainerRequestContext request, ContainerResponseContext response) {
+      if (isSelectedByHeader("default-error", request)) {
+        response.setStatus(503);
       }
     }
   }
@@ -101,6 +130,19 @@ public final class BankFilters {
       }
       if ("prefix".equals(context.getProperty("filter"))) {
         context.getOutputStream().write("while(1);".getBytes(StandardCharsets.UTF_8));
+      }
+      context.proceed();
+    }
+  }
+
+  /** Writes a prefix before the body, inside all interceptors with a usual priority. */
+  @Provider
+  @Priority(Priorities.USER + 50)
+  public static class InnerCoder implements WriterInterceptor {
+    @Override
+    public void aroundWriteTo(WriterInterceptorContext context) throws IOException {
+      if ("inner-prefix".equals(context.getProperty("filter"))) {
+        context.getOutputStream().write("for(;;);".getBytes(StandardCharsets.UTF_8));
       }
       context.proceed();
     }

@@ -22,6 +22,18 @@ public final class Rejections {
   /** Signals an overdraft. It is a checked exception without {@code @ApplicationException}. */
   public static class OverdrawnException extends Exception {}
 
+  /** Declines a transfer. Its author has not thought about the default of {@code rollback}. */
+  @ApplicationException
+  public static class DeclinedException extends RuntimeException {}
+
+  @Provider
+  public static class DeclinedMapper implements ExceptionMapper<DeclinedException> {
+    @Override
+    public Response toResponse(DeclinedException thrown) {
+      return Response.status(409).type("text/plain").entity("declined").build();
+    }
+  }
+
   @Provider
   public static class WrongPinMapper implements ExceptionMapper<WrongPinException> {
     @Override

@@ -8,6 +8,7 @@ import jakarta.persistence.PersistenceContext;
 import jakarta.ws.rs.core.Response;
 import java.time.Instant;
 import org.example.bank.Rejections.OverdrawnException;
+import org.example.bank.Rejections.WrongPinException;
 import org.justonce.messaging.Outbox;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.ProblemException;
@@ -41,7 +42,13 @@ public class Teller {
     REJECT_WITHOUT_WRITING, // Only reads, and throws a 429.
     DECLARED_CHECKED, // Charges a fee, and throws a checked exception listed in dontRollbackOn.
     UNDECLARED_CHECKED, // Inserts a booking, and throws a checked exception that is not listed.
-    FAIL // Inserts a booking, and throws a retryable "busy" problem.
+    FAIL, // Inserts a booking, and throws a retryable "busy" problem.
+    MASK_RETURNED, // Hides the label of an account that Accounts returned, for the response.
+    DEBIT_THEN_DECLINE, // Debits directly; then an EJB throws a bare application exception, a 409.
+    DEBIT_BY_BEAN_THEN_DECLINE, // Debits through Accounts before that exception.
+    CATCH_WRONG_PIN, // Books a wrong PIN, catches its exception, and responds with 403.
+    BOOK_SILENTLY, // Inserts a booking, and responds with 204.
+    BOOK_THEN_FORBID // Inserts a booking, and responds with 403 without a body.
   }
 
   @PersistenceContext private EntityManager entityManager;
@@ -135,6 +142,30 @@ public class Teller {
       case FAIL -> {
         accounts.book(customer, "entry");
         throw new ProblemException(CommonProblem.BUSY, "Try again.");
+      }
+      case MASK_RETURNED -> accounts.find(accountIdA).setLabel("***");
+      case DEBIT_THEN_DECLINE -> {
+        find(accountIdA).add(-30);
+        cards.decline();
+      }
+      case DEBIT_BY_BEAN_THEN_DECLINE -> {
+        accounts.addById(accountIdA, -30);
+        cards.decline();
+      }
+      case CATCH_WRONG_PIN -> {
+        try {
+          accounts.recordWrongPin(customer, 422);
+        } catch (WrongPinException e) {
+          return Response.status(403).build();
+        }
+      }
+      case BOOK_SILENTLY -> {
+        accounts.book(customer, "entry");
+        return Response.noContent().build();
+      }
+      case BOOK_THEN_FORBID -> {
+        accounts.book(customer, "entry");
+        return Response.status(403).build();
       }
     }
     return Response.ok(responseBody, "text/plain").build();

@@ -117,7 +117,11 @@ class ListedClassesTest {
                     .map(JavaClass::getName))
         .containsExactlyInAnyOrderElementsOf(
             Stream.concat(
-                    PROVIDERS.stream(), LibraryFeature.EARLY_PROVIDERS.stream().map(Class::getName))
+                    PROVIDERS.stream(),
+                    Stream.concat(
+                            LibraryFeature.EARLY_PROVIDERS.stream(),
+                            LibraryFeature.EARLY_RECORDERS.stream())
+                        .map(Class::getName))
                 .toList());
   }
 }

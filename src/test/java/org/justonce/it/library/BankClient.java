@@ -1,5 +1,8 @@
 package org.justonce.it.library;
 
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.uuid.Generators;
 import java.io.UncheckedIOException;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
@@ -38,6 +41,24 @@ record BankClient(AppServer server, Rows rows) {
           "transactional BOOK gzip",
           "transactional BOOK prefix");
 
+  /** The cases in which a response filter sets or reads a status, and those of the servlet API. */
+  private static final List<String> STATUS_CASES =
+      List.of(
+          "transactional BOOK outer-error",
+          "transactional BOOK outer-rejection",
+          "transactional BOOK default-error",
+          "transactional BOOK inner-error",
+          "transactional BOOK_SILENTLY outer-error",
+          "transactional BOOK_SILENTLY inner-error",
+          "transactional BOOK_SILENTLY audit",
+          "transactional BOOK_THEN_FORBID accepted",
+          "transactional BOOK_THEN_FORBID inner-not-found",
+          "transactional UNDECLARED_CHECKED outer-error",
+          "direct redirect",
+          "direct created,flush,entity",
+          "direct forbidden",
+          "direct redirect,throw");
+
   /** Empties the tables, runs all cases, and returns the results by case name. */
   Map<String, String> runAllCases() {
     clearTables();
@@ -48,6 +69,14 @@ record BankClient(AppServer server, Rows rows) {
       }
     }
     FILTER_CASES.forEach(caseName -> results.put(caseName, sendTwice(caseName)));
+    STATUS_CASES.forEach(caseName -> results.put(caseName, sendTwice(caseName)));
+    for (String filter : List.of("accepted", "envelope", "gzip", "prefix")) {
+      results.put("record with " + filter, storedResponse("transactional BOOK " + filter));
+    }
+    results.put(
+        "inbox catches",
+        call("POST", "/deposits/inbox", "inbox").send().text() + " | " + storedRows("inbox"));
+    results.put("event of another application", relayForeignEvent());
     results.put(
         "Faces action",
         server.status("/bank/open.xhtml?customer=page") + " | " + storedRows("page"));
@@ -55,6 +84,33 @@ record BankClient(AppServer server, Rows rows) {
     results.put("message twice", deposit("twice"));
     results.put("listener catches", deposit("catches"));
     return results;
+  }
+
+  /** The record of a case, as a node of an earlier release would find it. */
+  private String storedResponse(String caseName) {
+    return rows.run(
+            """
+            SELECT concat_ws(' ', status, headers, convert_from(body, 'UTF8'))
+            FROM idempotency_record WHERE idempotency_key = ?""",
+            customerOf(caseName))
+        .toString();
+  }
+
+  /** Stores an event that another application has reserved, and lets the bank send a later one. */
+  private String relayForeignEvent() {
+    rows.run(
+        """
+        INSERT INTO outbox (id, stream, sequence, type, payload, created_at, claimed_by)
+        VALUES (?, 'foreign', 1, 'rained', '{}', now(), '@0000000000000000')""",
+        Generators.timeBasedEpochGenerator().generate().toString());
+    String sent = "SELECT id FROM outbox WHERE sent_at IS NOT NULL AND stream = ?";
+    // Two rounds of the relay, because the first one may have begun before the insert.
+    for (String round : List.of("first", "second")) {
+      String caseName = "transactional BOOK_THEN_APPEND " + round;
+      send(caseName);
+      await().until(() -> !rows.run(sent, customerOf(caseName)).isEmpty());
+    }
+    return rows.run(sent, "foreign").isEmpty() ? "left alone" : "sent to the bank's topic";
   }
 
   void clearTables() {
@@ -77,7 +133,7 @@ record BankClient(AppServer server, Rows rows) {
   }
 
   static String customerOf(String caseName) {
-    return caseName.replace(' ', '.');
+    return caseName.replace(' ', '.').replace(',', '.');
   }
 
   /** Sends the case's request with an idempotency key, and describes the response. */
@@ -94,7 +150,7 @@ record BankClient(AppServer server, Rows rows) {
             : response.text();
     return (response.isReplay() ? "replayed " : "")
         + (response.code().isEmpty() && response.status() < 500
-            ? (response.status() + " " + body).strip()
+            ? (response.status() + " " + body).strip().replaceAll("\\s+", " ")
             : response.summary());
   }
 

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 import org.example.bank.Teller;
 import org.example.notes.WriterFilter;
+import org.example.servlet.DirectResource;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
@@ -67,19 +68,25 @@ final class BankServer {
     return "bank-on-" + kind.name().toLowerCase(Locale.ROOT);
   }
 
+  /** The name for the results of cases that are younger than the release's first recording. */
+  static String additionsName(ServerKind kind) {
+    return recordingName(kind) + "-additions";
+  }
+
   static WebArchive archive(File library, String settings) throws IOException {
     WebArchive war = ShrinkWrap.create(WebArchive.class);
     return war.addAsLibrary(library)
         .addAsLibraries(LibraryPom.of("justonce-layers").dependencies().toArray(File[]::new))
         .addPackage(Teller.class.getPackage())
-        .addClass(WriterFilter.Writer.class)
+        .addClasses(WriterFilter.Writer.class, DirectResource.class)
         .setWebXML(SOURCE.resolve("web.xml").toFile())
         .addAsWebResource(SOURCE.resolve("open.xhtml").toFile())
         .addAsResource(
             new StringAsset(StockArchive.readResource("persistence.xml")),
             "META-INF/persistence.xml")
         .addAsResource(
-            new StringAsset("bank.archive=" + war.getName() + "\n" + settings),
+            new StringAsset(
+                "bank.archive=" + war.getName() + "\njustonce.outbox.topic=events\n" + settings),
             "META-INF/microprofile-config.properties");
   }
 }

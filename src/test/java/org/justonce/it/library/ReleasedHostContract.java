@@ -39,7 +39,17 @@ import org.justonce.it.rig.TestBedExtension;
 abstract class ReleasedHostContract {
 
   private static final String COMPATIBILITY_1_0 = "justonce.idempotency.compatibility=1.0.0";
+  private static final String COMPATIBILITY_1_1 = "justonce.idempotency.compatibility=1.1.0";
+
+  /**
+   * The first recording's cases that differ from 1.1.0 in spite of the setting: a lost message, a
+   * garbled replay, and a page that failed, which has nothing to do with keys.
+   */
+  private static final List<String> CORRECTED_IN_1_1_MODE =
+      List.of("listener catches", "transactional BOOK envelope", "Faces action");
+
   private static final String LOGIN_CASE = "transactional BOOK login";
+  private static final String INNER_PREFIX_CASE = "transactional BOOK inner-prefix";
   private static final int REDEPLOYMENT_ORDER = Order.DEFAULT + 1;
 
   private final ServerKind kind;
@@ -70,6 +80,7 @@ abstract class ReleasedHostContract {
   @Test
   void theDefaultResultsMatchVersion120() {
     assertResultsOf("schema-71", defaultResults);
+    assertResults("schema-71", additionsOf("schema-71"), defaultResults);
   }
 
   @Test
@@ -81,25 +92,26 @@ abstract class ReleasedHostContract {
     assertThat(bank.server().log()).contains("A filter sets the caller too late");
   }
 
-  /** Version 1.1.0's lost updates must recur. Its errors and stale row counts are not compared. */
   @Test
   @Order(REDEPLOYMENT_ORDER)
-  void compatibilityModeReproducesVersion110WhereAKeyIsRequired() throws IOException {
+  void compatibilityModeReproducesVersion110() throws IOException {
     Map<String, String> expected =
         RecordedResults.of("schema-55", BankServer.recordingName(kind)).recorded();
-    expected
-        .entrySet()
-        .removeIf(
-            result ->
-                !result.getKey().startsWith("required")
-                    || !result.getValue().matches("200 (?!count).*"));
-    BankServer.redeploy(
-        bank,
-        BankServer.archive(NotesArchive.libraryJar(), COMPATIBILITY_1_0.replace("1.0.0", "1.1.0")));
+    CORRECTED_IN_1_1_MODE.forEach(name -> expected.put(name, resultsOf("schema-55").get(name)));
+    expected.putAll(additionsOf("schema-55"));
+    BankServer.redeploy(bank, BankServer.archive(NotesArchive.libraryJar(), COMPATIBILITY_1_1));
 
-    assertThat(expected).containsKey("required DEBIT_THEN_SAVE");
-    assertThat(bank.runAllCases()).containsAllEntriesOf(expected);
+    Map<String, String> results = bank.runAllCases();
+
+    assertThat(results).containsOnlyKeys(expected.keySet());
+    assertResults("schema-55", expected, results);
+    // Version 1.1.0 wrote this prefix twice into the replay.
+    assertThat(List.of(bank.send(INNER_PREFIX_CASE), bank.send(INNER_PREFIX_CASE)))
+        .containsExactly("200 for(;;);done", "replayed 200 for(;;);done");
     assertThat(logLinesWith("withRequiredKey changed Account.balance")).hasSize(1);
+    assertThat(logLinesWith("This is the behaviour of " + COMPATIBILITY_1_1))
+        .anyMatch(line -> line.contains("inATransaction was rolled back in spite of a declaration"))
+        .anyMatch(line -> line.contains("withRequiredKey: it changed or persisted an entity"));
   }
 
   @Test
@@ -139,9 +151,25 @@ abstract class ReleasedHostContract {
         .contains("withRequiredKey", "compatibility=1.1.0");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "withOptionalKey met an exception that is declared not to roll back",
+        "withRequiredKey met an exception that is declared not to roll back",
+        "inATransaction met an exception that is declared not to roll back",
+        "EjbTellerResource.perform met an exception that is declared not to roll back",
+        "withOptionalKey writes outside its transactional beans",
+        "inATransaction was rolled back, because a response filter set an error status"
+      })
+  void whatVersion110DidOtherwiseIsLoggedOnceAndNamesItsSetting(String text) {
+    assertThat(logLinesWith(text)).singleElement().asString().contains(COMPATIBILITY_1_1);
+  }
+
   @Test
   void theLogWarnsOnlyOfEntityChangesThatWereLost() {
-    assertThat(logLinesWith(" changed Account.")).hasSize(2);
+    assertThat(logLinesWith(" changed Account."))
+        .map(line -> line.replaceAll(".* changed (Account\\.\\w+) .*", "$1"))
+        .containsExactlyInAnyOrder("Account.balance", "Account.partner", "Account.label");
     assertThat(logLinesWith("runs for replays too")).hasSize(1);
   }
 
@@ -212,7 +240,11 @@ abstract class ReleasedHostContract {
   }
 
   private void assertResultsOf(String release, Map<String, String> results) {
-    Map<String, String> expected = resultsOf(release);
+    assertResults(release, resultsOf(release), results);
+  }
+
+  private static void assertResults(
+      String release, Map<String, String> expected, Map<String, String> results) {
     List<String> differences =
         expected.keySet().stream()
             .filter(name -> !expected.get(name).equals(results.get(name)))
@@ -226,6 +258,10 @@ abstract class ReleasedHostContract {
 
   private Map<String, String> resultsOf(String release) {
     return RecordedResults.of(release, BankServer.recordingName(kind)).expected();
+  }
+
+  private Map<String, String> additionsOf(String release) {
+    return RecordedResults.of(release, BankServer.additionsName(kind)).expected();
   }
 
   private List<String> logLinesWith(String text) {

@@ -16,7 +16,8 @@ import org.justonce.it.rig.TestBedExtension;
 
 /**
  * Records the results of the example application {@code bank} with a released library, as the
- * baseline of {@link ReleasedHostContract}. Run this class by hand, once per release.
+ * baseline of {@link ReleasedHostContract}. Run this class by hand, once per release. A second run
+ * records the cases that were added since.
  */
 @ExtendWith(TestBedExtension.class)
 class ReleasedHostWriter {
@@ -33,9 +34,16 @@ class ReleasedHostWriter {
     }
     BankClient bank = BankServer.start(bed, kind, war);
 
-    RecordedResults.of(release, BankServer.recordingName(kind)).record(bank.runAllCases());
-    if (kind == ServerKind.LIBERTY) {
-      RecordedResults.of(release, "bank-records").record(idempotencyRecords(bank));
+    Map<String, String> results = bank.runAllCases();
+    RecordedResults recording = RecordedResults.of(release, BankServer.recordingName(kind));
+    if (recording.exists()) {
+      results.keySet().removeAll(recording.recorded().keySet());
+      RecordedResults.of(release, BankServer.additionsName(kind)).record(results);
+    } else {
+      recording.record(results);
+      if (kind == ServerKind.LIBERTY) {
+        RecordedResults.of(release, "bank-records").record(idempotencyRecords(bank));
+      }
     }
     bank.server().close();
   }

@@ -63,6 +63,10 @@ public record RecordedResults(Path folder, String release, String program) {
     }
   }
 
+  public boolean exists() {
+    return Files.exists(recording());
+  }
+
   /** The recorded results by test case name, as the release gave them. */
   public Map<String, String> recorded() {
     List<String> lines = read(recording());
