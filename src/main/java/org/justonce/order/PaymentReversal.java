@@ -132,7 +132,9 @@ public class PaymentReversal {
     amountMinor = reportedMinor;
     providerTime = details.occurredAt() == null ? providerTime : details.occurredAt();
     evidenceDueBy = details.dueBy() == null ? evidenceDueBy : details.dueBy();
-    reason = details.reason() == null ? reason : details.reason();
+    if (details.reason() != null || PaymentReversalFact.REINSTATED.equals(reason)) {
+      reason = details.reason();
+    }
     return isChanged;
   }
 
@@ -155,11 +157,13 @@ public class PaymentReversal {
    */
   private boolean isStale(PaymentReversalFact fact) {
     State reported = fact.change().state();
-    if (state == State.FAILED || (reported == State.OPEN && state != State.OPEN)) {
+    boolean wasUndecided = state.isUndecided(reason);
+    boolean isUndecided = reported.isUndecided(fact.details().reason());
+    if (state == State.FAILED || (isUndecided && !wasUndecided)) {
       return true;
     }
     Instant time = fact.details().occurredAt();
-    if (time == null || providerTime == null || (state == State.OPEN && reported != State.OPEN)) {
+    if (time == null || providerTime == null || (wasUndecided && !isUndecided)) {
       return false;
     }
     return time.equals(providerTime)

@@ -15,7 +15,8 @@ final class Subscriber {
    * Selects each event's id from the row and from the body, followed by the fields that identify
    * its fact. The provider's references are preferred to Justonce's ids. A share that a correction
    * takes back is another fact than a dispute's real win, although both events have one type. A
-   * share that returns after it was taken back is a new fact too.
+   * share that returns after it was taken back is a new fact too, and so is a dispute's state that
+   * returns after its funds were reinstated before the verdict.
    */
   private static final String EVENTS_SQL =
       """
@@ -33,7 +34,15 @@ final class Subscriber {
           JOIN reversal retraction USING (stream, ref)
           WHERE stream = e.stream AND own.sequence = e.sequence AND retraction.reason = 'reassigned'
             AND earlier.reason IS NOT DISTINCT FROM own.reason
-            AND retraction.sequence BETWEEN earlier.sequence AND own.sequence - 1))
+            AND retraction.sequence BETWEEN earlier.sequence AND own.sequence - 1),
+        (SELECT 'again-' || NULLIF(count(DISTINCT earlier.sequence), 0) FROM reversal own
+          JOIN reversal earlier USING (stream, type, ref, amount)
+          JOIN reversal other USING (stream, ref)
+          JOIN reversal reinstated USING (stream, ref)
+          WHERE stream = e.stream AND own.sequence = e.sequence AND other.type <> own.type
+            AND other.sequence BETWEEN earlier.sequence AND own.sequence
+            AND reinstated.reason = 'reinstated-before-verdict'
+            AND reinstated.sequence BETWEEN earlier.sequence AND own.sequence - 1))
       FROM outbox e JOIN customer_order o ON o.id = stream,
         LATERAL (SELECT payload::json -> 'data' AS data) event"""
           .formatted(Purchases.KEY_SQL);

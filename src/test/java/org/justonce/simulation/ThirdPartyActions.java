@@ -105,7 +105,7 @@ final class ThirdPartyActions {
 
   void changeDisputeOrFailRefund() {
     state.log("a bank acts");
-    switch (state.random.nextInt(6)) {
+    switch (state.random.nextInt(9)) {
       case 0 ->
           anyStripeId("refund", "succeeded")
               .filter(entry -> !stripe.holds.isRelease(entry))
@@ -117,10 +117,26 @@ final class ThirdPartyActions {
       case 3 ->
           anyStripeId("dispute", "needs_response")
               .ifPresent(entry -> stripe.closeDisputeAsPrevented(entry, state.chanceOneIn(2)));
+      case 4 -> anyStripeId("dispute", "under_review").ifPresent(stripe::moveDisputedFunds);
+      case 5 ->
+          anyStripeId("dispute", "under_review")
+              .ifPresent(entry -> closeDispute(entry, state.random.nextInt(3)));
       default ->
           anyStripeId("payment_intent", "succeeded")
-              .filter(intent -> stripe.disputedAmount(intent) == 0)
-              .ifPresent(stripe::openDispute);
+              .filter(
+                  intent -> stripe.disputedAmount(intent) == 0 && !stripe.hasOpenDispute(intent))
+              .ifPresent(this::openDispute);
+    }
+  }
+
+  /** Some disputes go under review, where their funds are reinstated and may be withdrawn again. */
+  private void openDispute(String intent) {
+    String dispute = stripe.openDispute(intent);
+    if (state.chanceOneIn(3)) {
+      stripe.updateDispute(dispute, "under_review");
+      for (int moves = 1 + state.random.nextInt(2); moves > 0; moves--) {
+        stripe.moveDisputedFunds(dispute);
+      }
     }
   }
 

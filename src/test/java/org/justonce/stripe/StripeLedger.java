@@ -4,11 +4,11 @@ import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 
 /**
  * A stand-in for a Stripe account: its sessions, payments, refunds, disputes and events. It shares
@@ -169,15 +169,17 @@ public final class StripeLedger {
    * zero. /refunds, /disputes/how-disputes-work
    */
   public synchronized int refundableAmount(String intent) {
-    boolean hasOpenDispute =
-        all("dispute", "payment_intent", intent).stream()
-            .anyMatch(object -> object.getString("status").equals("needs_response"));
-    return hasOpenDispute
+    return hasOpenDispute(intent)
         ? 0
         : get(intent).getInt("amount_received", 0)
             - refundedAmount(intent, "succeeded")
             - refundedAmount(intent, "pending")
             - disputedAmount(intent);
+  }
+
+  public boolean hasOpenDispute(String intent) {
+    return all("dispute", "payment_intent", intent).stream()
+        .anyMatch(object -> object.getString("status").matches("needs_response|under_review"));
   }
 
   public int refundedAmount(String intent, String status) {
@@ -252,8 +254,18 @@ public final class StripeLedger {
         id,
         Map.of("status", "needs_response", "balance_transactions", List.of()),
         "charge.dispute.created");
-    objects.update(id, balanceTransactions(id, 0), "charge.dispute.funds_withdrawn");
+    setWithdrawn(id, get(id).getInt("amount"));
     return id;
+  }
+
+  /** Changes a dispute's status, as when the shop submits its evidence. /api/disputes/object */
+  public synchronized void updateDispute(String dispute, String status) {
+    objects.update(dispute, Map.of("status", status), "charge.dispute.updated");
+  }
+
+  /** Reinstates all funds of a dispute, or withdraws them again, without a change of its status. */
+  public synchronized void moveDisputedFunds(String dispute) {
+    setWithdrawn(dispute, withdrawn(get(dispute)) == 0 ? get(dispute).getInt("amount") : 0);
   }
 
   /** Funds may be reinstated in part, and even after a dispute is lost. /api/disputes/object */
@@ -262,10 +274,7 @@ public final class StripeLedger {
         dispute,
         Map.of("status", reinstated == get(dispute).getInt("amount") ? "won" : "lost"),
         "charge.dispute.closed");
-    if (reinstated > 0) {
-      objects.update(
-          dispute, balanceTransactions(dispute, reinstated), "charge.dispute.funds_reinstated");
-    }
+    setWithdrawn(dispute, get(dispute).getInt("amount") - reinstated);
   }
 
   /** Closes a dispute without a chargeback. Funds may still be withdrawn. /api/disputes/object */
@@ -275,25 +284,32 @@ public final class StripeLedger {
         Map.of("status", "prevented", "balance_transactions", List.of()),
         "charge.dispute.closed");
     if (withdraws) {
-      objects.update(dispute, balanceTransactions(dispute, 0), "charge.dispute.funds_withdrawn");
+      setWithdrawn(dispute, get(dispute).getInt("amount"));
     }
   }
 
-  private Map<String, Object> balanceTransactions(String id, int reinstated) {
-    return Map.of(
-        "balance_transactions",
-        IntStream.of(-get(id).getInt("amount"), reinstated)
-            .filter(amount -> amount != 0)
-            .mapToObj(
-                amount ->
-                    Map.of("amount", amount, "fee", 1500, "currency", get(id).get("currency")))
-            .toList());
+  /** Adds the balance transaction after which the dispute holds this amount, if one is needed. */
+  private void setWithdrawn(String id, int amount) {
+    int change = withdrawn(get(id)) - amount;
+    if (change != 0) {
+      List<Object> transactions = new ArrayList<>(get(id).getJsonArray("balance_transactions"));
+      transactions.add(Map.of("amount", change, "fee", 1500, "currency", get(id).get("currency")));
+      objects.update(
+          id,
+          Map.of("balance_transactions", transactions),
+          change < 0 ? "charge.dispute.funds_withdrawn" : "charge.dispute.funds_reinstated");
+    }
   }
 
   /** The amount that disputes have withdrawn from a payment and not reinstated. */
   public int disputedAmount(String intent) {
     return all("dispute", "payment_intent", intent).stream()
-        .flatMap(object -> object.getJsonArray("balance_transactions").stream())
+        .mapToInt(StripeLedger::withdrawn)
+        .sum();
+  }
+
+  private static int withdrawn(JsonObject dispute) {
+    return dispute.getJsonArray("balance_transactions").stream()
         .mapToInt(transaction -> -transaction.asJsonObject().getInt("amount"))
         .sum();
   }

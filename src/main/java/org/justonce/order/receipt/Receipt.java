@@ -120,7 +120,7 @@ public record Receipt(
     return reversals.stream()
         .anyMatch(
             reversal ->
-                reversal.state() == State.OPEN
+                reversal.isUndecided()
                     || (reversal.state() == State.LOST && partsIn(reversal.currency()).isEmpty()));
   }
 

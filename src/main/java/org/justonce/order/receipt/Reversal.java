@@ -7,6 +7,7 @@ import org.justonce.order.value.PaymentReversalFact.State;
 /**
  * A refund or dispute of a receipt, and how it is divided among the receipt's parts.
  *
+ * @param isUndecided whether it is a dispute that awaits its verdict, even if its money is back
  * @param provider who has reported it; after a merge, that may not be the receipt's provider
  * @param reference the provider's id of the refund or dispute
  * @param refundId our id of the refund, if the provider's report has it
@@ -19,6 +20,7 @@ import org.justonce.order.value.PaymentReversalFact.State;
 public record Reversal(
     String id,
     State state,
+    boolean isUndecided,
     String provider,
     String reference,
     String refundId,
@@ -75,6 +77,7 @@ public record Reversal(
     return new Reversal(
         id,
         state,
+        isUndecided,
         provider,
         reference,
         refundId,

@@ -87,7 +87,7 @@ record ReversalReader(Database database, List<PaymentRow> rows, Map<String, Stri
     return readOfRows(
         """
         id, state, provider, back_ref, refund_id, named_order_id, amount_minor, currency, told_at, provider_ref, payment_id, order_id,
-          unassigned_minor, linked_as, CASE WHEN %s THEN 0 ELSE 1 END AS is_linked FROM money_back"""
+          reason, unassigned_minor, linked_as, CASE WHEN %s THEN 0 ELSE 1 END AS is_linked FROM money_back"""
             .formatted(LegacyLinks.IS_UNLINKED),
         row ->
             reversal(
@@ -119,9 +119,11 @@ record ReversalReader(Database database, List<PaymentRow> rows, Map<String, Stri
                                     part.id().equals(share.partId())
                                         && part.currency().equals(currency)))
             .collect(Collectors.toMap(Share::partId, Share::amountMinor));
+    State state = State.valueOf(row.getString("state"));
     return new Reversal(
         row.getString("id"),
-        State.valueOf(row.getString("state")),
+        state,
+        state.isUndecided(row.getString("reason")),
         row.getString("provider"),
         Nfc.normalize(row.getString("back_ref")),
         row.getString("refund_id"),

@@ -27,6 +27,9 @@ public record PaymentReversalFact(
     @Size(min = 1, max = 255) @StoredText String refundId,
     Details details) {
 
+  /** The reason of a dispute that counts as won because its money is back, but is not decided. */
+  public static final String REINSTATED = "reinstated-before-verdict";
+
   /**
    * The optional fields. Each is null when the provider omits it or sends an unreadable value.
    *
@@ -55,7 +58,12 @@ public record PaymentReversalFact(
     /** A dispute that is not decided. */
     OPEN,
     WON,
-    LOST
+    LOST;
+
+    /** Whether a dispute with this state and reason, which may be null, awaits its verdict. */
+    public boolean isUndecided(String reason) {
+      return this == OPEN || (this == WON && REINSTATED.equals(reason));
+    }
   }
 
   /** The change that a provider's event reports. */

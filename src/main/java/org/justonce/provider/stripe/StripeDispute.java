@@ -6,6 +6,7 @@ import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import java.util.Objects;
 import java.util.Optional;
+import org.justonce.order.value.PaymentReversalFact;
 import org.justonce.order.value.PaymentReversalFact.Change;
 
 /**
@@ -15,35 +16,40 @@ import org.justonce.order.value.PaymentReversalFact.Change;
  * <p>Source: Stripe, API reference, the dispute's {@code balance_transactions}.
  *
  * @param amount in Stripe's units of the dispute's currency, without fees
+ * @param reason null for none
  */
-record StripeDispute(Change change, long amount) {
+record StripeDispute(Change change, long amount, String reason) {
 
   /** Parses a dispute; empty when it has no amount, or an unknown status. */
   static Optional<StripeDispute> read(JsonObject dispute) {
+    boolean hasMoved = !balanceTransactions(dispute).isEmpty();
     Change change =
         switch (dispute.getString("status", "")) {
-          case "warning_needs_response", "warning_under_review", "warning_closed" -> Change.INQUIRY;
+          case "warning_needs_response", "warning_under_review" ->
+              hasMoved ? Change.DISPUTED : Change.INQUIRY;
+          case "warning_closed" -> hasMoved ? Change.DISPUTE_LOST : Change.INQUIRY;
           case "needs_response", "under_review" -> Change.DISPUTED;
           case "lost" -> Change.DISPUTE_LOST;
           case "won" -> Change.DISPUTE_WON;
           // A prevented dispute was blocked, or resolved by a refund, or resolved by a withdrawal.
-          case "prevented" ->
-              balanceTransactions(dispute).isEmpty() ? Change.DISPUTE_WON : Change.DISPUTE_LOST;
+          case "prevented" -> hasMoved ? Change.DISPUTE_LOST : Change.DISPUTE_WON;
           default -> null;
         };
+    String reason = StripeFields.text(dispute, "reason");
     return change != null && dispute.get("amount") instanceof JsonNumber amount
-        ? Optional.of(new StripeDispute(change, amount.longValue()).withNetWithdrawal(dispute))
+        ? Optional.of(
+            new StripeDispute(change, amount.longValue(), reason).withNetWithdrawal(dispute))
         : Optional.empty();
   }
 
   /**
-   * Milliseconds to add to an event's time, to order the events of one second. Otherwise the
-   * withdrawal of a prevented dispute would count as older than its verdict, and be ignored.
+   * Milliseconds to add to an event's time, to order the events of one second. Otherwise a
+   * prevented dispute's withdrawal, or a second withdrawal, would count as older than the event
+   * before it.
    */
   static int tieBreakMs(JsonObject dispute) {
-    return dispute.getString("status", "").equals("prevented")
-        ? balanceTransactions(dispute).size()
-        : 0;
+    int count = balanceTransactions(dispute).size();
+    return count > 2 || dispute.getString("status", "").equals("prevented") ? count : 0;
   }
 
   private static JsonArray balanceTransactions(JsonObject dispute) {
@@ -53,28 +59,36 @@ record StripeDispute(Change change, long amount) {
   }
 
   private StripeDispute withNetWithdrawal(JsonObject dispute) {
-    long withdrawn = 0;
-    long reinstated = 0;
+    double largestWithdrawal = 0;
+    double net = 0;
+    double roundingError = 0;
+    int unreturnedWithdrawals = 0;
     boolean isConverted = false;
     for (JsonValue item : balanceTransactions(dispute)) {
       if (item instanceof JsonObject entry && entry.get("amount") instanceof JsonNumber sum) {
-        withdrawn += Math.max(0, -sum.longValue());
-        reinstated += Math.max(0, sum.longValue());
+        double rate =
+            entry.get("exchange_rate") instanceof JsonNumber given ? given.doubleValue() : 1;
+        largestWithdrawal = Math.max(largestWithdrawal, -sum.longValue() / rate);
+        net -= sum.longValue() / rate;
+        roundingError += 0.5 / rate;
+        unreturnedWithdrawals -= Long.signum(sum.longValue());
         isConverted |= !Objects.equals(entry.get("currency"), dispute.get("currency"));
       }
     }
     boolean isWon = change == Change.DISPUTE_WON;
     // The money of a won dispute may return after the verdict, and at another exchange rate.
-    if (withdrawn == 0 || (isWon && (reinstated == 0 || isConverted))) {
+    if (largestWithdrawal == 0 || (isWon && (unreturnedWithdrawals > 0 || isConverted))) {
       return this;
     }
-    long netWithdrawn =
-        isConverted
-            ? Math.round((double) amount * (withdrawn - reinstated) / withdrawn)
-            : withdrawn - reinstated;
-    if (netWithdrawn > 0) {
-      return new StripeDispute(isWon ? Change.DISPUTE_LOST : change, netWithdrawn);
+    if (isConverted) {
+      double share = net < largestWithdrawal - roundingError ? net / largestWithdrawal : 1;
+      net = net <= roundingError ? 0 : amount * share;
     }
-    return change == Change.DISPUTE_LOST ? new StripeDispute(Change.DISPUTE_WON, amount) : this;
+    return Math.round(net) > 0
+        ? new StripeDispute(isWon ? Change.DISPUTE_LOST : change, Math.round(net), reason)
+        : new StripeDispute(
+            Change.DISPUTE_WON,
+            amount,
+            change == Change.DISPUTED ? PaymentReversalFact.REINSTATED : reason);
   }
 }

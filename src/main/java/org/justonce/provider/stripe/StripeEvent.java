@@ -231,7 +231,7 @@ final class StripeEvent {
   private WebhookResult dispute(StripeDispute dispute) {
     JsonObjectBuilder data = paymentData(paymentRef(), JSON.createValue(dispute.amount()));
     add(data, "disputeRef", text(dataObject, "id"));
-    add(data, "reason", text(dataObject, "reason"));
+    add(data, "reason", dispute.reason());
     add(data, "dueBy", time(object(dataObject, "evidence_details"), "due_by", 0));
     add(data, StripeProtocol.ORDER_ID, orderId());
     JsonObjectBuilder translation = JSON.createObjectBuilder().add("type", dispute.change().type());

@@ -126,6 +126,36 @@ class StripeProtocolTest {
     assertThat(deliver(type, 2, object)).as("a redelivery").isEqualTo(deliver(type, object));
   }
 
+  /** The dispute is over 2000 EUR. A transaction in USD has its exchange rate after the @. */
+  @ParameterizedTest
+  @CsvSource({
+    "under_review, -2000 500, disputed, 1500, fraudulent",
+    "under_review, -2000 2000, dispute-won, 2000, reinstated-before-verdict",
+    "under_review, -2400@1.2002 2380@1.1902, dispute-won, 2000, reinstated-before-verdict",
+    "under_review, -2401@1.2003 2380@1.1902, dispute-won, 2000, reinstated-before-verdict",
+    "under_review, -2400@1.2 550@1.1, disputed, 1500, fraudulent",
+    "lost, -2400@1.2002 2380@1.1898 -2501@1.2503, dispute-lost, 2000, fraudulent",
+    "won, -2000 2000 -2000, dispute-won, 2000, fraudulent",
+    "warning_under_review, -2000, disputed, 2000, fraudulent",
+    "warning_closed, -2000 2000, dispute-won, 2000, fraudulent"
+  })
+  void aDisputeFollowsItsBalanceTransactions(
+      String status, String moves, String type, int amountMinor, String reason) {
+    String transactions =
+        moves
+            .replaceAll("(-?\\d+)@(\\S+)", "{'amount':$1,'currency':'usd','exchange_rate':$2}")
+            .replaceAll("(?<=^| )(-?\\d+)", "{'amount':$1,'currency':'eur'}")
+            .replace(' ', ',');
+    String dispute =
+        "{'id':'dp_1','status':'%s','reason':'fraudulent','amount':2000,'currency':'eur','balance_transactions':[%s]}"
+            .formatted(status, transactions);
+    String expected =
+        "{'type':'payment.%s','data':{'currency':'EUR','amountMinor':%d,'disputeRef':'dp_1','reason':'%s'}}"
+            .formatted(type, amountMinor, reason);
+    assertThat(deliver("charge.dispute.updated", dispute.replace('\'', '"')))
+        .isEqualTo(new WebhookResult.Verified("evt_1", expected.replace('\'', '"'), true));
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
