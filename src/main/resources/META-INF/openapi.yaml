@@ -3845,8 +3845,8 @@ components:
       required: [provider]
       properties:
         provider: {type: string, pattern: "^[a-z0-9-]{1,32}$"}
-        returnUrl: {type: [string, "null"], format: uri, maxLength: 2048, description: "where the customer goes after paying; https, or http on loopback"}
-        cancelUrl: {type: [string, "null"], format: uri, maxLength: 2048, description: "where the customer goes without having paid; https, or http on loopback"}
+        returnUrl: {type: [string, "null"], format: uri, maxLength: 2048, description: "where the customer goes after paying; https, or http on loopback, with an ASCII host"}
+        cancelUrl: {type: [string, "null"], format: uri, maxLength: 2048, description: "where the customer goes without having paid; https, or http on loopback, with an ASCII host"}
         locale: {type: [string, "null"], maxLength: 35, description: "the language of the provider's pages, for example `de-AT`"}
     OpenedPayment:
       type: object

@@ -112,6 +112,11 @@ public final class PaymentProvider {
     return protocol.needsReturnUrl();
   }
 
+  /** See {@link ProviderProtocol#encodeReturnUrl}. */
+  public Optional<String> encodeReturnUrl(String url) {
+    return protocol.encodeReturnUrl(url);
+  }
+
   Optional<String> faultOfReference(String providerRef) {
     return protocol.referenceError(providerRef);
   }

@@ -50,6 +50,13 @@ public interface ProviderProtocol {
     return false;
   }
 
+  /**
+   * Encodes a valid return or cancel URL for the provider; empty if the provider cannot take it.
+   */
+  default Optional<String> encodeReturnUrl(String url) {
+    return Optional.of(url);
+  }
+
   /** Opens a payment page, or returns the one that was opened before under the request's key. */
   ProviderPayment open(ProviderSettings provider, CheckoutRequest request)
       throws IOException, TimeoutException, InterruptedException;

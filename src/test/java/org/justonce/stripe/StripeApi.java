@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.function.Function;
@@ -162,6 +163,10 @@ public final class StripeApi {
 
   /** Replays a key's first response, even a 500, if the request is the same. /error-low-level */
   private Response executeOnce(String key, String path, Map<String, String> form, Fault fault) {
+    Optional<String> tooLong = StripeSyntax.tooLongParameter(key, form);
+    if (tooLong.isPresent()) {
+      return error(400, "parameter_invalid_string", tooLong.get());
+    }
     StoredResponse stored = responsesByKey.get(key);
     if (stored != null) {
       return stored.request().equals(path + form)
@@ -203,6 +208,11 @@ public final class StripeApi {
     String currency = form.get(PRICE_FIELD + "[currency]");
     if (!form.containsKey("success_url")) {
       return error(400, "parameter_missing");
+    }
+    for (String name : List.of("success_url", "cancel_url")) {
+      if (form.containsKey(name) && !StripeSyntax.isUrl(form.get(name))) {
+        return error(400, "url_invalid", name);
+      }
     }
     // An account can have Managed Payments on by default. /payments/managed-payments
     if (hasManagedPayments && !"false".equals(form.get("managed_payments[enabled]"))) {
@@ -322,10 +332,17 @@ public final class StripeApi {
   }
 
   private static Response error(int status, String code) {
+    return error(status, code, null);
+  }
+
+  private static Response error(int status, String code, String parameter) {
     return new Response(
         status,
-        "{\"error\":{\"type\":\"invalid_request_error\",\"code\":\"%s\",\"message\":\"%s\"}}"
-            .formatted(code, code.replace('_', ' ')),
+        "{\"error\":{\"type\":\"invalid_request_error\",\"code\":\"%s\",\"message\":\"%s\"%s}}"
+            .formatted(
+                code,
+                code.replace('_', ' '),
+                parameter == null ? "" : ",\"param\":\"" + parameter + "\""),
         false);
   }
 }

@@ -44,11 +44,12 @@ public class PaymentRequestService {
    * @return {@code Opened} or {@code Refused}
    * @throws ProblemException 502 {@code provider-failed}, 504 {@code provider-timeout}: the next
    *     request retries with the same key, or with a new key if the attempt has ended. A rejection
-   *     by the provider is not retryable
+   *     by the provider is not retryable. 422 for a URL that the provider cannot take
    */
   public PaymentRequestState open(
       String tenant, String orderId, PaymentProvider provider, RequestPayment command) {
-    PaymentRequestState state = requests.findOrBeginAttempt(tenant, orderId, provider, command);
+    PaymentRequestState state =
+        requests.findOrBeginAttempt(tenant, orderId, provider, command.encodedFor(provider));
     if (!(state instanceof PaymentRequestState.NotYetOpened toOpen)) {
       return state;
     }

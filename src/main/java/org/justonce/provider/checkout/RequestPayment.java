@@ -5,11 +5,15 @@ import static org.justonce.platform.SharedJson.JSON;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
+import java.util.List;
 import org.justonce.application.json.RequestDocument;
 import org.justonce.order.value.DueResult;
 import org.justonce.order.value.ProviderName;
+import org.justonce.platform.FieldError;
+import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredText;
+import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.WebAddress;
 
 /**
@@ -46,6 +50,26 @@ public record RequestPayment(
     document.refuseUnknownMembers();
     document.throwIfInvalid();
     return command;
+  }
+
+  /** Encodes the URLs before they are stored, so that nodes of any release retry alike; or 422. */
+  RequestPayment encodedFor(PaymentProvider target) {
+    return new RequestPayment(
+        provider,
+        encode(target, "returnUrl", returnUrl),
+        encode(target, "cancelUrl", cancelUrl),
+        locale);
+  }
+
+  private static String encode(PaymentProvider target, String field, String url) {
+    if (url == null) {
+      return null;
+    }
+    FieldError error =
+        new FieldError(field, "form", "has a host or length that this provider rejects");
+    return target
+        .encodeReturnUrl(url)
+        .orElseThrow(() -> new ProblemException(Problem.validation(List.of(error))));
   }
 
   /** Builds the JSON body of the request to the provider. */

@@ -148,6 +148,11 @@ public class StripeProtocol implements ProviderProtocol {
   }
 
   @Override
+  public Optional<String> encodeReturnUrl(String url) {
+    return StripeUrl.encode(url);
+  }
+
+  @Override
   public ProviderPayment open(ProviderSettings provider, CheckoutRequest request)
       throws IOException, TimeoutException, InterruptedException {
     SessionCreateParams params = StripeSession.of(request);

@@ -239,6 +239,25 @@ class StripeIT {
   }
 
   @Test
+  void aReturnUrlIsEncodedForStripeOrRejectedByName() {
+    String path = Api.ORDERS + "/" + shop.newOrder() + "/payment-requests";
+    String body = "{\"provider\":\"stripe\",\"returnUrl\":\"%s\"}";
+    for (String url :
+        List.of(
+            "https://bücher.example/",
+            "https://shop.example/" + "ü".repeat(900),
+            "https://[fe80::1%eth0]/")) {
+      Answer response = shop.post(path, body.formatted(url)).send();
+      assertThat(response.status()).as(response.text()).isEqualTo(422);
+      assertThat(response.text()).contains("\"field\":\"returnUrl\"");
+    }
+    assertThat(shop.post(path, body.formatted("https://shop.example/bücher")).send().status())
+        .isEqualTo(202);
+    assertThat(stripe.api.lastForm())
+        .containsEntry("success_url", "https://shop.example/b%C3%BCcher");
+  }
+
+  @Test
   void aRetryAfterALostResponseOpensNoSecondSession() {
     String order = shop.newOrder();
     stripe.api.failNext(StripeApi.Fault.RESPONSE_LOST);

@@ -396,11 +396,12 @@ public final class TestedShop implements AutoCloseable {
   }
 
   public Optional<String> openPaymentPage(String order, String provider) {
+    return requestPayment(order, new RequestPayment(provider, "https://shop.example/", null, null));
+  }
+
+  Optional<String> requestPayment(String order, RequestPayment command) {
     return paymentRequestService.open(
-                TENANT,
-                order,
-                providers.find(provider).orElseThrow(),
-                new RequestPayment(provider, "https://shop.example/", null, null))
+                TENANT, order, providers.find(command.provider()).orElseThrow(), command)
             instanceof PaymentRequestState.Opened opened
         ? Optional.of(opened.payment().id())
         : Optional.empty();
