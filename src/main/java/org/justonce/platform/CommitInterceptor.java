@@ -6,9 +6,15 @@ import jakarta.inject.Inject;
 import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.Interceptor;
 import jakarta.interceptor.InvocationContext;
+import jakarta.transaction.Transactional;
 import java.io.Serializable;
+import java.util.stream.Stream;
 
-/** Reports bean calls to {@link CommitWatch}, which detects commits of inner transactions. */
+/**
+ * Runs inside the transaction of each transactional bean. It reports the call to {@link
+ * CommitWatch}, and marks the transaction for rollback after an {@link Error}, because Payara would
+ * commit the half of the work that is done.
+ */
 @Interceptor
 @EndsTransactions
 @Priority(Interceptor.Priority.LIBRARY_BEFORE)
@@ -25,6 +31,22 @@ class CommitInterceptor implements Serializable {
       commitWatch = CDI.current().select(CommitWatch.class).get();
     }
     commitWatch.recordCall();
-    return call.proceed();
+    try {
+      return call.proceed();
+    } catch (Error e) {
+      if (!isInDontRollbackOn(call, e)) {
+        commitWatch.markForRollback();
+      }
+      throw e;
+    }
+  }
+
+  private static boolean isInDontRollbackOn(InvocationContext call, Error thrown) {
+    Transactional declaration =
+        call.getMethod().isAnnotationPresent(Transactional.class)
+            ? call.getMethod().getAnnotation(Transactional.class)
+            : call.getTarget().getClass().getAnnotation(Transactional.class);
+    return declaration != null
+        && Stream.<Class<?>>of(declaration.dontRollbackOn()).anyMatch(t -> t.isInstance(thrown));
   }
 }

@@ -71,6 +71,13 @@ class CommitWatch {
     }
   }
 
+  /** Marks the thread's transaction for rollback, if it has one that could still commit. */
+  void markForRollback() {
+    if (transactions.getTransactionStatus() == Status.STATUS_ACTIVE) {
+      transactions.setRollbackOnly();
+    }
+  }
+
   /** Records that a separate transaction has ended other than by a rollback. */
   private record CommitListener(WatchedOperation operation) implements Synchronization {
 

@@ -55,6 +55,9 @@ public class TransactionalBeans implements Extension {
 
   private static boolean isTransactional(AnnotatedType<?> type) {
     return type.isAnnotationPresent(Transactional.class)
+        || type.getAnnotations().stream()
+            .anyMatch(
+                stereotype -> stereotype.annotationType().isAnnotationPresent(Transactional.class))
         || type.isAnnotationPresent(Stateless.class)
         || type.isAnnotationPresent(Stateful.class)
         || type.isAnnotationPresent(Singleton.class);
