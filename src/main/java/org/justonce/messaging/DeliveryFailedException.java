@@ -6,8 +6,9 @@ import org.justonce.platform.Log;
 /**
  * A message has not taken effect; the broker delivers it again. Why is noted and logged before it
  * is thrown, so containers need not tell it again: it is expected of a listener, and has no stack.
+ * It rolls back a listener's transaction, whose commit would acknowledge the message.
  */
-@ApplicationException
+@ApplicationException(rollback = true)
 public class DeliveryFailedException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
@@ -32,7 +33,7 @@ public class DeliveryFailedException extends RuntimeException {
 
   /**
    * What made the delivery fail. It is not the cause, since it may quote the sender and causes are
-   * logged.
+   * logged. An {@link Error} is the cause of the returned exception.
    */
   public Exception failure() {
     return failure;
