@@ -42,7 +42,15 @@ class CommittingTransaction {
         () -> {
           requireActive();
           transactions.registerInterposedSynchronization(completion);
-          work.run();
+          try {
+            work.run();
+          } catch (Throwable e) {
+            // Containers commit after an undeclared checked exception, and Payara after an Error.
+            if (transactions.getTransactionStatus() == Status.STATUS_ACTIVE) {
+              transactions.setRollbackOnly();
+            }
+            throw e;
+          }
           requireActive();
         });
     // A timeout can mark the transaction between the last check and the commit.

@@ -11,8 +11,11 @@ record DeliveryFailureReporter(MessageFailures failures, Outcomes outcomes) {
   private static final Log LOG = Log.of(IdempotentReceiver.class);
 
   DeliveryFailedException report(
-      String consumer, Message message, int deliveryCount, Exception failure) {
-    MessageIdentity identity = IdempotentReceiver.identity(message);
+      String consumer,
+      Message message,
+      MessageIdentity identity,
+      int deliveryCount,
+      Exception failure) {
     CallContext.current().message(identity.name());
     store(consumer, identity, deliveryCount, failure);
     if (!(failure instanceof MessageIdReusedException)) {
@@ -30,6 +33,8 @@ record DeliveryFailureReporter(MessageFailures failures, Outcomes outcomes) {
         exception.getMessage()
             + IdempotentReceiver.faultOf(message)
                 .filter(fault -> failure instanceof UnusableMessageException)
+                .flatMap(
+                    fault -> Optional.of(reason(failure)).filter(text -> text.startsWith(fault)))
                 .or(
                     () ->
                         Optional.of(reason(failure))

@@ -3,6 +3,7 @@ package org.justonce.messaging;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
@@ -10,7 +11,9 @@ import jakarta.transaction.Transactional;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.justonce.platform.CallContext;
@@ -19,6 +22,7 @@ import org.justonce.platform.Log;
 import org.justonce.platform.Outcomes;
 import org.justonce.platform.PostponedChanges;
 import org.justonce.platform.SqlChange;
+import org.justonce.platform.StandaloneMode;
 import org.justonce.platform.StoreFailure;
 import org.justonce.platform.TraceContext;
 
@@ -58,6 +62,7 @@ public class IdempotentReceiver {
   @Inject private Outcomes outcomes;
   @Inject private PostponedChanges postponed;
   @Inject private CommittingTransaction transaction;
+  @Inject private Instance<StandaloneMode> standalone;
 
   /** For the container. */
   public IdempotentReceiver() {}
@@ -111,8 +116,8 @@ public class IdempotentReceiver {
     receiving(
         consumer,
         message,
-        () -> {
-          Delivery delivery = read(consumer, message);
+        failureKey -> {
+          Delivery delivery = readOrNameTheOtherForm(consumer, message);
           CallContext.current().message(delivery.messageId());
           Delivery withoutSender =
               new Delivery(consumer, MessageOrigin.of(message).id(), delivery.body());
@@ -127,6 +132,20 @@ public class IdempotentReceiver {
                 failures.forget(delivery);
               });
         });
+  }
+
+  /** Justonce's own senders get the reason as a reply, and have no use for a Java method's name. */
+  private Delivery readOrNameTheOtherForm(String consumer, Message message) throws JMSException {
+    try {
+      return read(consumer, message);
+    } catch (UnusableMessageException e) {
+      if (standalone.isResolvable() || isOversized(message)) {
+        throw e;
+      }
+      throw new UnusableMessageException(
+          e.getMessage()
+              + " For such messages, call receive(consumer, message, id, fingerprint, effect).");
+    }
   }
 
   /** Reads a string from a message. */
@@ -146,7 +165,7 @@ public class IdempotentReceiver {
     receiving(
         consumer,
         message,
-        () -> {
+        failureKey -> {
           MessageText.requireWhole(message);
           Delivery delivery =
               new Delivery(
@@ -154,15 +173,20 @@ public class IdempotentReceiver {
                   MessageValidator.requireValidId(id.read(message)),
                   Objects.requireNonNull(fingerprint.read(message), "The fingerprint is null."));
           CallContext.current().message(delivery.messageId());
+          MessageIdentity own = identity(message);
+          // All messages without id and timestamp would share one failure row.
+          failureKey.set(
+              own.name().equals(MessageIdentity.NAMELESS + 0) ? MessageIdentity.of(delivery) : own);
           List<SqlChange> forgetting =
-              List.of(MessageFailures.forgetting(consumer, identity(message)));
+              List.of(MessageFailures.forgetting(consumer, failureKey.get()));
           Consumer<Delivery> forget = any -> database.executeTogether(forgetting);
           take(() -> delivery, effect.andThen(forget), forget);
         });
   }
 
   private interface Reception {
-    void run() throws JMSException;
+    /** Sets {@code failureKey} if the message itself does not identify its failure row. */
+    void run(AtomicReference<MessageIdentity> failureKey) throws JMSException;
   }
 
   private void receiving(String consumer, Message message, Reception reception) {
@@ -174,12 +198,15 @@ public class IdempotentReceiver {
 
   private void reporting(String consumer, Message message, Reception reception) {
     int deliveryCount = 1;
+    AtomicReference<MessageIdentity> failureKey = new AtomicReference<>();
     try {
       deliveryCount = message.getIntProperty(DELIVERY_COUNT);
-      reception.run();
-    } catch (JMSException | RuntimeException e) {
+      reception.run(failureKey);
+    } catch (Throwable e) {
+      Exception failure = e instanceof Exception exception ? exception : new ExecutionException(e);
+      MessageIdentity identity = failureKey.get() == null ? identity(message) : failureKey.get();
       throw new DeliveryFailureReporter(failures, outcomes)
-          .report(consumer, message, deliveryCount, e);
+          .report(consumer, message, identity, deliveryCount, failure);
     }
   }
 

@@ -41,6 +41,20 @@ class CommittingTransactionTest {
         .isInstanceOf(RollbackException.class);
   }
 
+  @Test
+  void anErrorMarksTheTransactionForRollback() {
+    Error error = new NoClassDefFoundError();
+    assertThatThrownBy(
+            () ->
+                runnerEndingWith(Status.STATUS_COMMITTED)
+                    .run(
+                        () -> {
+                          throw error;
+                        }))
+        .isSameAs(error);
+    assertThat(transaction.getRollbackOnly()).isTrue();
+  }
+
   private CommittingTransaction runnerEndingWith(int outcome) {
     return new CommittingTransaction(
         transaction,
