@@ -139,7 +139,7 @@ final class EndpointClient implements AutoCloseable {
     Outcome outcome;
     try {
       outcome = exchange(request(claim, now));
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | Error e) {
       outcome = new Outcome(null, describeFailure(e), Duration.ZERO);
     }
     int millis = (int) Duration.ofNanos(System.nanoTime() - startNanos).toMillis();
@@ -217,7 +217,7 @@ final class EndpointClient implements AutoCloseable {
   }
 
   /** Describes a failure to the tenant, without addresses that would reveal our network. */
-  private static String describeFailure(Exception failure) {
+  private static String describeFailure(Throwable failure) {
     if (failure instanceof ForbiddenAddressException) {
       return "The host has a private address, which no operator has allowed.";
     }

@@ -85,6 +85,22 @@ class EndpointClientTest {
   }
 
   @Test
+  void anErrorIsAFailedAttemptSoThatTheDeliveryIsRetried() {
+    try (EndpointClient client =
+        new EndpointClient(
+            LOOPBACK_ONLY,
+            LONG_TIMEOUT,
+            timeoutTimer,
+            OutboundProxy.none(),
+            host -> {
+              throw new NoClassDefFoundError();
+            },
+            DefaultClientTlsStrategy.createDefault())) {
+      assertThat(client.send(deliveryTo(receiver.url())).isSuccessful()).isFalse();
+    }
+  }
+
+  @Test
   void theEventArrivesUnchangedWithItsIdAndSignature() {
     assertThat(send(LONG_TIMEOUT).isSuccessful()).isTrue();
     Receiver.Request request = receiver.requests().get(0);
