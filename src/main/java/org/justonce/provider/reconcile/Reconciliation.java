@@ -100,7 +100,7 @@ class Reconciliation implements Lane.Work {
           provider.isEmpty()
               ? refundSender.leaveToOperator(item.targetId())
               : process(provider.get(), item);
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | Error e) {
       LOG.trace("An attempt has failed", e);
       outcome =
           new ProviderOutcome.Unknown<>(

@@ -58,6 +58,19 @@ class WorkItemsTest extends ShopFixture {
   }
 
   @Test
+  void aLookupThatEndsInAnErrorIsShownAsStuckWithItsCause() {
+    provider.injectFaults(
+        () -> {
+          throw new NoClassDefFoundError("org/example/Missing");
+        });
+    shop.advanceTime(1, Duration.ofMinutes(3));
+    shop.advanceMinutes(6);
+    assertThat(shop.workItems.stuckItems(PROVIDER, 10))
+        .singleElement()
+        .matches(item -> item.failure().contains("org/example/Missing"));
+  }
+
+  @Test
   void theBackoffOfAnItemGrowsUntilAnOperatorEndsIt() {
     provider.lookupOverrides.put(checkoutPageId, new Response(404, "", false));
     shop.clock.advance(Duration.ofMinutes(3));
