@@ -21,6 +21,7 @@ import java.util.TreeMap;
 import org.justonce.messaging.Delivery;
 import org.justonce.order.value.PaymentReversalFact;
 import org.justonce.platform.Sha256;
+import org.justonce.platform.StoredText;
 import org.justonce.platform.StrictJson;
 import org.justonce.provider.PaymentEventReader;
 import org.justonce.provider.ProviderSettings;
@@ -277,7 +278,10 @@ final class StripeEvent {
   private WebhookResult verified(JsonObject translation) {
     String body = translation.toString();
     String id = text(event, "id");
-    boolean hasId = id != null && !id.isEmpty() && id.length() <= Delivery.MAX_ID_LENGTH;
+    boolean hasId =
+        id != null
+            && id.length() <= Delivery.MAX_ID_LENGTH
+            && StoredText.FORM.matcher(id).matches();
     return new WebhookResult.Verified(hasId ? id : Sha256.hex(body), body, true);
   }
 

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -69,6 +70,21 @@ class StripeProtocolTest {
   private WebhookResult deliver(String type, int pendingWebhooks, String object) {
     String body = EVENT.formatted(type, pendingWebhooks, object);
     return read(body, sign(body, SECRET, Instant.now()));
+  }
+
+  @Test
+  void eventIdsThatADatabaseWouldChangeAreReplacedByDistinctIds() {
+    assertThat(
+            Stream.of("\\ud83d", "\\ud83e", "\\u0000")
+                .map(
+                    text ->
+                        EVENT
+                            .formatted("some.new_type", 1, "{\"n\":%d}".formatted(text.hashCode()))
+                            .replace("evt_1", "evt_" + text))
+                .map(body -> read(body, sign(body, SECRET, Instant.now())))
+                .map(result -> ((WebhookResult.Verified) result).id()))
+        .doesNotHaveDuplicates()
+        .allMatch(id -> id.matches("[0-9a-f]{64}"));
   }
 
   @Test
