@@ -7,6 +7,7 @@ import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.FlushModeType;
 import jakarta.transaction.Transactional;
+import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -78,6 +79,7 @@ public class Inbox {
    *
    * @return what the effect returned; empty for a duplicate, whose effect was not run
    * @throws MessageIdReusedException when the id came before with another body
+   * @throws UnusableMessageException when the id or the consumer has half a surrogate pair
    * @throws jakarta.persistence.RollbackException when the effect returns but its transaction
    *     cannot commit, for example because the effect has caught the exception of a transactional
    *     bean
@@ -134,6 +136,12 @@ public class Inbox {
 
   /** Persists the delivery's entry. Returns false if the message is a duplicate. */
   private boolean claim(Delivery delivery) {
+    // A database would store "?" for half a surrogate pair, so that different ids become one.
+    if (!StandardCharsets.UTF_8
+        .newEncoder()
+        .canEncode(delivery.consumer() + " " + delivery.messageId())) {
+      throw new UnusableMessageException("The message id or the consumer contains broken Unicode.");
+    }
     InboxEntry entry = new InboxEntry(delivery);
     for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
       if (insertIfAbsent(entry)) {
@@ -169,19 +177,23 @@ public class Inbox {
         entry.bodyHash());
   }
 
-  /** Selects the hash alone, because a whole entity could come from the application's JPA cache. */
+  /**
+   * Selects columns, because a whole entity could come from the application's JPA cache. Derby
+   * ignores trailing spaces, so it may find the row of another id; no message has that row's hash.
+   */
   private Optional<String> storedHash(String consumer, String messageId) {
     return entityManager
         .createQuery(
             """
-            SELECT e.bodyHash FROM InboxEntry e
+            SELECT e.messageId, e.bodyHash FROM InboxEntry e
             WHERE e.consumer = :consumer AND e.messageId = :messageId""",
-            String.class)
+            Object[].class)
         .setParameter("consumer", consumer)
         .setParameter("messageId", messageId)
         .setFlushMode(FlushModeType.COMMIT)
         .getResultList()
         .stream()
+        .map(row -> messageId.equals(row[0]) ? (String) row[1] : "")
         .findFirst();
   }
 }

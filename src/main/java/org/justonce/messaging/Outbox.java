@@ -58,6 +58,7 @@ public class Outbox {
    * @param type in the past tense, for example {@code order.paid}
    * @param occurredAt when it happened
    * @param data the event's own members
+   * @throws IllegalArgumentException when any string of the event has half a surrogate pair
    */
   @Transactional(Transactional.TxType.MANDATORY)
   public void append(
@@ -84,6 +85,7 @@ public class Outbox {
   }
 
   private void persist(WaitingEvent event) {
+    event.requireWellFormed();
     relay.afterCommit(event.id());
     entityManager.persist(
         new OutboxEvent(
@@ -107,6 +109,7 @@ public class Outbox {
    */
   @Transactional(Transactional.TxType.MANDATORY)
   public SqlChange appending(WaitingEvent event) {
+    event.requireWellFormed();
     relay.afterCommit(event.id());
     return SqlChange.of(
         INSERT,

@@ -2,10 +2,10 @@ package org.justonce.messaging;
 
 import static org.justonce.platform.SharedJson.JSON;
 
-import jakarta.json.JsonException;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonReader;
 import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -42,6 +42,22 @@ public record WaitingEvent(
   public WaitingEvent(
       String id, String stream, int sequence, String type, String payload, String traceContext) {
     this(id, stream, sequence, type, payload, traceContext, null);
+  }
+
+  /** Rejects half a surrogate pair, which the database or the broker would replace silently. */
+  void requireWellFormed() {
+    if (!StandardCharsets.UTF_8
+        .newEncoder()
+        .canEncode(String.join(" ", id, stream, type, payload))) {
+      throw new IllegalArgumentException(
+          "The event contains broken Unicode: half a surrogate pair, as substring() can leave.");
+    }
+  }
+
+  /** Returns this event with {@code ?} for each half of a surrogate pair in its payload. */
+  public WaitingEvent withWellFormedPayload() {
+    String text = new String(payload.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
+    return new WaitingEvent(id, stream, sequence, type, text, traceContext, createdAt);
   }
 
   /** What has caused it. */
@@ -87,7 +103,8 @@ public record WaitingEvent(
       return reader.readObject().get("data") instanceof JsonObject data
           ? Optional.ofNullable(data.getString("tenant", null))
           : Optional.empty();
-    } catch (JsonException e) {
+    } catch (RuntimeException e) {
+      // The parser also rejects valid JSON that is deeply nested, or has a very long number.
       return Optional.empty();
     }
   }

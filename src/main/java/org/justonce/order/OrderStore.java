@@ -247,14 +247,16 @@ public class OrderStore {
 
   /** Numbers the order's next event, and returns the statements that append it to the outbox. */
   List<SqlChange> eventInserts(Order order, OrderEvent event) {
+    // The outbox rejects broken Unicode, but a provider's text must not block its payment.
     WaitingEvent numbered =
         Outbox.event(
-            event.id(),
-            order.id(),
-            order.nextSequence(),
-            event.type(),
-            event.occurredAt(),
-            event.data());
+                event.id(),
+                order.id(),
+                order.nextSequence(),
+                event.type(),
+                event.occurredAt(),
+                event.data())
+            .withWellFormedPayload();
     return List.of(outbox.appending(numbered), audience.enqueueStatement(order.tenant(), numbered));
   }
 

@@ -142,6 +142,26 @@ class InboxTest {
   }
 
   @Test
+  void anIdOrConsumerWithHalfASurrogatePairIsRejected() {
+    for (Delivery broken :
+        List.of(new Delivery("c", id + "\ud83d", "b"), new Delivery("c\ude00", id, "b"))) {
+      assertThatThrownBy(() -> runOnly(broken)).isInstanceOf(UnusableMessageException.class);
+    }
+    assertThat(runOnly(new Delivery("c", id + "😀", "b"))).isPresent();
+  }
+
+  /** PostgreSQL tells the two ids apart, and Derby cannot. */
+  @Test
+  void anIdThatDiffersByATrailingSpaceIsNeverDroppedAsADuplicate() {
+    assertThat(runOnly(new Delivery("c", id + " ", "b"))).isPresent();
+    try {
+      assertThat(runOnly(new Delivery("c", id, "b"))).isPresent();
+    } catch (MessageIdReusedException e) {
+      assertThat(e).hasMessageContaining(id);
+    }
+  }
+
+  @Test
   void ofConcurrentDeliveriesExactlyOneTakesEffect() {
     List<Optional<String>> results = rivals.race(RIVALS, () -> receive(delivery));
     assertThat(results).filteredOn(Optional::isPresent).hasSize(1);

@@ -79,6 +79,22 @@ class OrderServiceTest {
   }
 
   @Test
+  void brokenUnicodeThatGetsIntoAnEventDoesNotBlockThePayment() {
+    PlaceResult placed =
+        shop.orders.place(TENANT, TestedOrders.placeOrderCommand(sku, 1, sku + "\ud83d", false));
+    String id = ((PlaceResult.Placed) placed).order().id();
+
+    assertThat(pay(Door.CALLBACK, id, "\ud83d", 100)).isEqualTo("applied");
+
+    assertThat(
+            shop.queryStrings(
+                "SELECT payload FROM outbox WHERE stream = ? AND type = 'order.paid'", id))
+        .singleElement()
+        .asString()
+        .contains(sku + "?");
+  }
+
+  @Test
   void concurrentOrdersTakeNoMoreThanIsInStock() {
     assertThat(threads.race(CALLERS, () -> place(3, null)))
         .containsOnly("Placed", "insufficient-inventory")
