@@ -88,6 +88,7 @@ public class JustonceStartCheck {
     if (!messagingUsers.isEmpty() || entities.areInUse()) {
       tables.addAll(MESSAGE_TABLES);
     }
+    inspector.checkReflection();
     TableCheck check = new TableCheck(inspector);
     List<TableCheck.Defect> defects =
         new ArrayList<>(InnoDbCheck.checkSession(inspector, ZoneId.systemDefault()));

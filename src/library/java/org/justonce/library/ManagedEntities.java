@@ -15,12 +15,42 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.justonce.platform.ReflectionCheck;
 
 /**
  * Inspects the persistence context of the calling thread's transaction. JPA has no API for that, so
  * this class calls EclipseLink and Hibernate by reflection.
  */
 record ManagedEntities(EntityManager entityManager) {
+
+  private static final String HIBERNATE_MEMBERS =
+      """
+      org.hibernate.engine.spi.SessionImplementor doReturningWork addEventListeners getActionQueue.areInsertionsOrDeletionsQueued
+      org.hibernate.engine.spi.SessionImplementor getActionQueue.hasAfterTransactionActions getPersistenceContext.getEntitiesByKey getPersistenceContext.getEntry
+      org.hibernate.engine.spi.EntityEntry getLockMode getLoadedState isExistsInDatabase getPersister.getValues getPersister.findDirty
+      org.hibernate.collection.spi.PersistentCollection isDirty
+      org.hibernate.proxy.HibernateProxy getHibernateLazyInitializer.getImplementation
+      org.hibernate.SessionEventListener partialFlushStart""";
+
+  private static final String ECLIPSELINK_MEMBERS =
+      """
+      org.eclipse.persistence.internal.jpa.EntityManagerImpl getUnitOfWork.getCurrentChanges.getAllChangeSets getUnitOfWork.getEventManager.addListener
+      org.eclipse.persistence.internal.sessions.RepeatableWriteUnitOfWork hasNewObjects hasDeletedObjects getCloneMapping internalExecuteQuery
+      org.eclipse.persistence.internal.sessions.RepeatableWriteUnitOfWork getCumulativeUOWChangeSet.hasChanges wasNonObjectLevelModifyQueryExecuted
+      org.eclipse.persistence.internal.sessions.ObjectChangeSet isNew hasChanges getUnitOfWorkClone
+      org.eclipse.persistence.internal.jpa.QueryImpl getResultList
+      org.eclipse.persistence.indirection.ValueHolderInterface getValue
+      org.eclipse.persistence.sessions.SessionEventListener preExecuteQuery""";
+
+  /** Warns if the JPA provider lacks a member that the library calls. */
+  void checkProvider() {
+    if (isProviderSupported()) {
+      ReflectionCheck.warnIfMissing(
+          provider(),
+          isProviderPackage("org.hibernate.") ? HIBERNATE_MEMBERS : ECLIPSELINK_MEMBERS,
+          "Requests with an idempotency key may fail.");
+    }
+  }
 
   /** Whether the JPA provider is Hibernate or EclipseLink, which the other methods require. */
   boolean isProviderSupported() {
@@ -46,7 +76,11 @@ record ManagedEntities(EntityManager entityManager) {
 
   private Stream<Map.Entry<?, ?>> hibernateEntries() {
     Object context = invoke(provider(), "getPersistenceContext");
-    return Stream.of((Map.Entry<?, ?>[]) invoke(context, "reentrantSafeEntityEntries"));
+    return List.copyOf(((Map<?, ?>) invoke(context, "getEntitiesByKey")).values()).stream()
+        .flatMap(
+            entity ->
+                Stream.ofNullable(invoke(context, "getEntry", entity))
+                    .map(entry -> Map.entry(entity, entry)));
   }
 
   /** The entities whose existing rows the next flush would update. */

@@ -49,6 +49,12 @@ final class PayaraInvocation {
     try {
       return Optional.of(new PayaraInvocation(Class.forName("org.glassfish.internal.api.Globals")));
     } catch (ReflectiveOperationException e) {
+      if (System.getProperty("com.sun.aas.instanceRoot") != null) {
+        Log.of(PayaraInvocation.class)
+            .warn(
+                "Justonce uses Payara's InvocationManager by reflection, and cannot reach it. Concurrent requests may fail",
+                e);
+      }
       return Optional.empty();
     }
   }

@@ -12,6 +12,7 @@ import jakarta.jms.JMSException;
 import jakarta.jms.JMSSecurityException;
 import jakarta.jms.Message;
 import jakarta.jms.Session;
+import java.lang.reflect.InvocationTargetException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -182,6 +183,11 @@ class UnreadReplies {
           }
         } catch (ReflectiveOperationException e) {
           LOG.trace("Cannot count the consumers of a reply queue, so nothing is offered", e);
+          if (!(e instanceof InvocationTargetException)) {
+            warn(
+                queue,
+                "This JMS provider does not show a queue's consumers, so no unread reply is offered under the other id");
+          }
         } finally {
           session.rollback();
         }
