@@ -11,6 +11,7 @@ import org.justonce.idempotency.IdempotencyFilter;
 import org.justonce.idempotency.KeyActionFilter;
 import org.justonce.idempotency.PreferenceAppliedFilter;
 import org.justonce.platform.ProblemBodyWriter;
+import org.justonce.platform.ReflectionCheck;
 
 /**
  * Registers Justonce's filters and other providers with a Jakarta REST application. The server
@@ -49,6 +50,13 @@ public class LibraryFeature implements Feature {
     if (configuration.getRuntimeType() != RuntimeType.SERVER) {
       return false;
     }
+    boolean isJersey = context.getClass().getName().startsWith("org.glassfish.jersey.");
+    ReflectionCheck.warnIfMissing(
+        isJersey ? this : context,
+        isJersey
+            ? "org.glassfish.jersey.server.ContainerResponse isMappedFromException"
+            : "org.jboss.resteasy.core.SynchronousDispatcher writeException",
+        "A resource that is no CDI bean may commit after an exception.");
     Stream.of(PROVIDERS, EARLY_PROVIDERS, EARLY_RECORDERS)
         .flatMap(List::stream)
         .filter(provider -> !configuration.isRegistered(provider))
