@@ -25,4 +25,10 @@
       </activation-config>
     </message-driven>
   </enterprise-beans>
+  <assembly-descriptor>
+    <container-transaction>
+      <method><ejb-name>DeliveryListener</ejb-name><method-name>*</method-name></method>
+      <trans-attribute>NotSupported</trans-attribute>
+    </container-transaction>
+  </assembly-descriptor>
 </ejb-jar>

@@ -42,6 +42,11 @@ public class Items {
     throw new IllegalArgumentException("No room for " + name);
   }
 
+  public void addAndThrowError(String shelf, String name) {
+    add(shelf, name);
+    throw new NoClassDefFoundError("org/example/Missing for " + shelf);
+  }
+
   public Item read(long id) {
     return entityManager.find(Item.class, id);
   }

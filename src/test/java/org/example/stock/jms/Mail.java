@@ -7,9 +7,11 @@ import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
+import jakarta.jms.ObjectMessage;
 import jakarta.jms.Queue;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
+import java.io.Serializable;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
@@ -42,6 +44,7 @@ public class Mail {
   @Inject private IdempotentReceiver receiver;
   @Inject private Items items;
   @Inject private Outbox outbox;
+  @Inject private Scans scans;
 
   /** Adds one item for each distinct message, and appends an outbox event for the item. */
   public void process(Message message) {
@@ -50,7 +53,11 @@ public class Mail {
       handler.accept(message);
       return;
     }
-    receiver.receive("deliveries", message, delivery -> addItemAndAppendEvent(delivery.body()));
+    if (message instanceof ObjectMessage) {
+      scans.onMessage(message);
+    } else {
+      receiver.receive("deliveries", message, delivery -> addItemAndAppendEvent(delivery.body()));
+    }
     receivedCount.incrementAndGet();
   }
 
@@ -79,7 +86,7 @@ public class Mail {
    * Sends a message whose processing runs {@code effect}. Returns whether the receiver returned
    * normally, which acknowledges the message.
    */
-  public boolean deliverOnce(String id, Runnable effect) throws NamingException {
+  public boolean deliverOnce(String id, Serializable body, Runnable effect) throws NamingException {
     CompletableFuture<Boolean> acknowledged = new CompletableFuture<>();
     nextMessageHandler.set(
         message -> {
@@ -88,14 +95,30 @@ public class Mail {
             acknowledged.complete(true);
           } catch (DeliveryFailedException e) {
             acknowledged.complete(false);
+          } catch (Throwable e) {
+            acknowledged.completeExceptionally(e);
           }
         });
     ConnectionFactory broker = InitialContext.doLookup("java:app/env/jms/justonce");
     Queue deliveries = InitialContext.doLookup("jms/deliveries");
     try (JMSContext jms = broker.createContext()) {
-      jms.createProducer().setProperty("messageId", id).send(deliveries, id);
+      Message message =
+          body instanceof String text ? jms.createTextMessage(text) : jms.createObjectMessage(body);
+      jms.createProducer().setProperty("messageId", id).send(deliveries, message);
     }
     return acknowledged.orTimeout(1, TimeUnit.MINUTES).join();
+  }
+
+  /** Sends an object message with no id, no timestamp and no property. */
+  public void send(Scan scan) throws NamingException {
+    ConnectionFactory broker = InitialContext.doLookup("java:app/env/jms/justonce");
+    Queue deliveries = InitialContext.doLookup("jms/deliveries");
+    try (JMSContext jms = broker.createContext()) {
+      jms.createProducer()
+          .setDisableMessageID(true)
+          .setDisableMessageTimestamp(true)
+          .send(deliveries, scan);
+    }
   }
 
   /** Returns the number of messages that were processed or dropped as duplicates. */

@@ -9,6 +9,7 @@ import jakarta.ws.rs.RedirectionException;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.net.URI;
+import java.util.logging.Logger;
 import org.example.stock.AuditedWarehouse;
 import org.example.stock.Finder;
 import org.example.stock.Item;
@@ -79,7 +80,7 @@ public class Clerk {
         }
       }
     }
-    return respondOrThrow(script.ending(), item, notes.toString());
+    return respondOrThrow(script.ending(), shelf, item, notes.toString());
   }
 
   private interface Work {
@@ -95,7 +96,7 @@ public class Clerk {
     }
   }
 
-  private static Response respondOrThrow(Script.Ending ending, Item item, String notes)
+  private Response respondOrThrow(Script.Ending ending, String shelf, Item item, String notes)
       throws ComplaintException {
     URI location = URI.create("/items/" + item.getId());
     return switch (ending) {
@@ -111,6 +112,20 @@ public class Clerk {
       case THROW_400 -> throw new BadRequestException(Response.status(400).entity("bad").build());
       case THROW_MAPPED -> throw new Mappers.SoldOutException();
       case THROW_CHECKED -> throw new ComplaintException();
+      case THROW_ERROR -> throw new NoClassDefFoundError("org/example/Missing");
+      case THROW_MAPPED_ERROR -> throw new Mappers.BrokenScaleError();
+      case THROW_ERROR_IN_BEAN -> {
+        items.addAndThrowError(shelf, "half");
+        yield Response.created(location).build();
+      }
+      case CATCH_ERROR_OF_BEAN -> {
+        try {
+          items.addAndThrowError(shelf, "half");
+        } catch (LinkageError | RuntimeException e) {
+          Logger.getLogger("stock").fine("Going on after " + e);
+        }
+        yield Response.created(location).build();
+      }
     };
   }
 }

@@ -3,6 +3,7 @@ package org.example.stock.web;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.json.Json;
+import jakarta.json.JsonValue;
 import jakarta.transaction.Transactional;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -11,6 +12,7 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
+import java.time.Instant;
 import java.util.Objects;
 import javax.naming.NamingException;
 import org.example.stock.Items;
@@ -20,6 +22,7 @@ import org.justonce.idempotency.Idempotent;
 import org.justonce.idempotency.ShownOnce;
 import org.justonce.messaging.Delivery;
 import org.justonce.messaging.Inbox;
+import org.justonce.messaging.Outbox;
 
 /**
  * Runs a {@link Script} and then injects a transaction fault ("mishap"), inside an idempotent REST
@@ -33,11 +36,13 @@ public class EffectResource {
   @Inject private Mishaps faultInjector;
   @Inject private Inbox runInInbox;
   @Inject private Mail messaging;
+  @Inject private Outbox outbox;
 
   @POST
   @Idempotent
   @Transactional
   public Response operation(@Context UriInfo uri, String script) throws Items.ComplaintException {
+    appendEvent(uri).run();
     Response response = scriptRunner.runScriptInTransaction(script, shelf(uri), initialItemId(uri));
     faultInjector.injectFault(requestedFault(uri));
     return response;
@@ -50,7 +55,7 @@ public class EffectResource {
       runInInbox.once(
           new Delivery("deliveries", shelf(uri), script), effect(uri, script), () -> {});
       return "acknowledged";
-    } catch (RuntimeException e) {
+    } catch (Throwable e) {
       return "failed";
     }
   }
@@ -58,7 +63,9 @@ public class EffectResource {
   @POST
   @Path("listener")
   public String runInListener(@Context UriInfo uri, String script) throws NamingException {
-    return messaging.deliverOnce(shelf(uri), effect(uri, script)) ? "acknowledged" : "failed";
+    return messaging.deliverOnce(shelf(uri), shelf(uri), effect(uri, script))
+        ? "acknowledged"
+        : "failed";
   }
 
   /** Returns a token that only the first response shows, and that a replay omits. */
@@ -75,14 +82,30 @@ public class EffectResource {
     String shelf = shelf(uri);
     long firstItemId = initialItemId(uri);
     Mishaps.Mishap fault = requestedFault(uri);
+    Runnable appendEvent = appendEvent(uri);
     return () -> {
+      appendEvent.run();
       try {
         scriptRunner.runScriptInTransaction(script, shelf, firstItemId);
       } catch (Items.ComplaintException e) {
-        throw new IllegalStateException(e);
+        EffectResource.<RuntimeException>throwUndeclared(e);
       }
       faultInjector.injectFault(fault);
     };
+  }
+
+  /** Appends an event to the shelf's stream, if the query has the parameter {@code event}. */
+  private Runnable appendEvent(UriInfo uri) {
+    String shelf = shelf(uri);
+    return uri.getQueryParameters().containsKey("event")
+        ? () -> outbox.append(shelf, 1, "item.stocked", Instant.now(), JsonValue.EMPTY_JSON_OBJECT)
+        : () -> {};
+  }
+
+  /** Throws a checked exception without declaring it, as Kotlin code and Lombok do. */
+  @SuppressWarnings("unchecked")
+  private static <T extends Throwable> void throwUndeclared(Throwable thrown) throws T {
+    throw (T) thrown;
   }
 
   private static String shelf(UriInfo uri) {

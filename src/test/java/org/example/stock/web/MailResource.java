@@ -8,8 +8,10 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
+import java.time.LocalDateTime;
 import javax.naming.NamingException;
 import org.example.stock.jms.Mail;
+import org.example.stock.jms.Scan;
 
 /** Lets tests send JMS messages through the server's broker, and count those received. */
 @Path("mail")
@@ -24,6 +26,21 @@ public class MailResource {
       @PathParam("shelf") String shelf, @QueryParam("copies") int copies)
       throws JMSException, NamingException {
     return messaging.deliver(shelf, copies);
+  }
+
+  /** Sends the same scan in each call for a shelf. */
+  @POST
+  @Path("{shelf}/scan")
+  public void sendScan(@PathParam("shelf") String shelf, @QueryParam("failures") int failures)
+      throws NamingException {
+    messaging.send(new Scan(shelf, LocalDateTime.of(2026, 1, 1, 12, 0), failures));
+  }
+
+  /** Sends an object to a listener that expects text, and returns whether it was acknowledged. */
+  @POST
+  @Path("{shelf}/object-for-text")
+  public String sendObjectForText(@PathParam("shelf") String shelf) throws NamingException {
+    return String.valueOf(messaging.deliverOnce(shelf, 1, () -> {}));
   }
 
   @GET

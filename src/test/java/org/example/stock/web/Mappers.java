@@ -28,4 +28,15 @@ public final class Mappers {
       return Response.status(422).build();
     }
   }
+
+  public static class BrokenScaleError extends Error {}
+
+  @Provider
+  public static class BrokenScale implements ExceptionMapper<BrokenScaleError> {
+
+    @Override
+    public Response toResponse(BrokenScaleError thrown) {
+      return Response.status(409).build();
+    }
+  }
 }

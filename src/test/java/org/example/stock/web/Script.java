@@ -1,5 +1,6 @@
 package org.example.stock.web;
 
+import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -27,14 +28,27 @@ public record Script(List<Step> steps, Ending ending) {
     TRANSLATE_UNCHECKED
   }
 
-  /** The final response or exception. Each ending results in a different HTTP status. */
+  /** The final response or exception. */
   public enum Ending {
     CREATED,
     RETURN_402,
     THROW_303,
     THROW_400,
     THROW_MAPPED, // Throws an unchecked exception that the application maps to 410.
-    THROW_CHECKED
+    THROW_CHECKED,
+    THROW_ERROR,
+    THROW_MAPPED_ERROR, // Throws an Error that the application maps to 409.
+    THROW_ERROR_IN_BEAN, // Calls a bean that adds an item and then throws an Error.
+    CATCH_ERROR_OF_BEAN; // Catches that bean's Error, and returns 201.
+
+    /** The endings in which an {@link Error} is thrown. */
+    public static List<Ending> withError() {
+      return List.copyOf(EnumSet.range(THROW_ERROR, CATCH_ERROR_OF_BEAN));
+    }
+
+    public static List<Ending> withoutError() {
+      return List.copyOf(EnumSet.range(CREATED, THROW_CHECKED));
+    }
   }
 
   /** Parses the format of {@link #toString}. */

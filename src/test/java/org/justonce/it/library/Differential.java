@@ -73,7 +73,8 @@ record Differential(
   static Stream<Script> shortScripts() {
     return Stream.concat(
         Stream.of(Step.values())
-            .flatMap(step -> Stream.of(Ending.values()).map(end -> new Script(List.of(step), end))),
+            .flatMap(
+                step -> Ending.withoutError().stream().map(end -> new Script(List.of(step), end))),
         Stream.of(Step.values())
             .flatMap(
                 first ->
@@ -87,15 +88,15 @@ record Differential(
     return Stream.generate(
             () ->
                 new Script(
-                    Stream.generate(() -> anyOf(random, Step.values()))
+                    Stream.generate(() -> anyOf(random, List.of(Step.values())))
                         .limit(3 + random.nextInt(3))
                         .toList(),
-                    random.nextBoolean() ? Ending.CREATED : anyOf(random, Ending.values())))
+                    random.nextBoolean() ? Ending.CREATED : anyOf(random, Ending.withoutError())))
         .limit(count);
   }
 
-  private static <T> T anyOf(Random random, T[] values) {
-    return values[random.nextInt(values.length)];
+  private static <T> T anyOf(Random random, List<T> values) {
+    return values.get(random.nextInt(values.size()));
   }
 
   /** Returns a description of each script whose result the key changes in an unintended way. */

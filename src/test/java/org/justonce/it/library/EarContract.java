@@ -76,6 +76,8 @@ abstract class EarContract extends StockContract {
 
     stock.assertIdempotent("items");
     stock.assertDeduplicated();
+    // This layout's listener has no transaction.
+    stock.assertScansAreRedelivered();
     assertXmlDeclaredBeansWork(stock);
     assertThat(stock.newShelf().postForm().send().text()).isEqualTo("tea");
     assertThat(server.status("/stock/problems/idempotency-unsupported")).isEqualTo(200);

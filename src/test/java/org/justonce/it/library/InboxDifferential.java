@@ -17,7 +17,8 @@ import org.example.stock.web.Script;
  */
 record InboxDifferential(StockClient stock, String channel) {
 
-  private record Result(String outcome, List<String> items, long inboxRows, long failureRows) {}
+  private record Result(
+      String outcome, List<String> items, long events, long inboxRows, long failureRows) {}
 
   /** Runs each script step and each injected fault, and describes every mismatch. */
   List<String> differences() {
@@ -39,18 +40,39 @@ record InboxDifferential(StockClient stock, String channel) {
     }
     Result expected =
         baseline.addedItemCount() > 0
-            ? new Result("acknowledged", baseline.items(), 1, 0)
-            : new Result(
-                "failed", StockClient.INITIAL_ITEMS, 0, channel.equals("/listener") ? 1 : 0);
+            ? new Result("acknowledged", baseline.items(), 0, 1, 0)
+            : failed();
     StockClient.Shelf shelf = stock.newShelf();
     String outcome = shelf.postScript(channel, script, fault).send().text();
-    Result actual =
-        new Result(
-            outcome, shelf.items(), countRows("inbox", shelf), countRows("message_failure", shelf));
+    Result actual = result(outcome, shelf);
     return actual.equals(expected)
         ? Optional.empty()
         : Optional.of(
             "%n%s, %s%n  expected: %s%n  found:    %s".formatted(script, fault, expected, actual));
+  }
+
+  /** Runs a script that throws after it has appended an event, and describes what it has left. */
+  Optional<String> remainsOf(Script script) {
+    StockClient.Shelf shelf = stock.newShelf();
+    Result actual =
+        result(shelf.postScriptWithEvent(channel, script.toString()).send().text(), shelf);
+    return actual.equals(failed())
+        ? Optional.empty()
+        : Optional.of("%n%s%n  expected: %s%n  found:    %s".formatted(script, failed(), actual));
+  }
+
+  private Result failed() {
+    return new Result(
+        "failed", StockClient.INITIAL_ITEMS, 0, 0, channel.equals("/listener") ? 1 : 0);
+  }
+
+  private Result result(String outcome, StockClient.Shelf shelf) {
+    return new Result(
+        outcome,
+        shelf.items(),
+        shelf.eventCount(),
+        countRows("inbox", shelf),
+        countRows("message_failure", shelf));
   }
 
   private long countRows(String table, StockClient.Shelf shelf) {

@@ -37,6 +37,16 @@ record StockClient(AppServer server, Rows rows, String root) {
           "/effects/%s%s?first=%s&mishap=%s".formatted(name, channel, firstItemId, fault), script);
     }
 
+    /** Like {@link #postScript}, with an event that is appended before the script runs. */
+    Call postScriptWithEvent(String channel, String script) {
+      return stock.post(
+          "/effects/%s%s?first=%s&event=true".formatted(name, channel, firstItemId), script);
+    }
+
+    long eventCount() {
+      return stock.rows.events(name, "item.stocked");
+    }
+
     /** Returns a POST to the operation that reads a form from the servlet request. */
     Call postForm() {
       return post("items", "/form", "name=tea")
@@ -138,5 +148,33 @@ record StockClient(AppServer server, Rows rows, String root) {
     await().until(() -> get("/mail").equals(String.valueOf(before + 32)));
     assertThat(shelf.addedItemCount()).isEqualTo(1);
     assertThat(rows.events(shelf.name(), "item.stocked")).isEqualTo(1);
+  }
+
+  /**
+   * Sends an object message that always fails, and twice one that fails in its first two attempts.
+   * Asserts that the first keeps its failure row, and that the second takes effect once.
+   */
+  void assertScansAreRedelivered() {
+    Shelf dead = newShelf();
+    post("/mail/" + dead.name() + "/scan?failures=99", "").send();
+    String failureSql =
+        "SELECT COUNT(*) FROM message_failure WHERE reason = ? AND delivery_count > 2";
+    String reason = "No scanner for " + dead.name();
+    await().until(() -> rows.count(failureSql, reason) == 1);
+
+    Shelf shelf = newShelf();
+    Call scan = post("/mail/" + shelf.name() + "/scan?failures=2", "");
+    int before = Integer.parseInt(get("/mail"));
+    for (int sent = 1; sent <= 2; sent++) {
+      scan.send().assertStatus(204);
+      String received = String.valueOf(before + sent);
+      await().until(() -> get("/mail").equals(received));
+    }
+
+    assertThat(shelf.addedItemCount()).isOne();
+    assertThat(dead.addedItemCount()).isZero();
+    assertThat(rows.run("SELECT reason FROM message_failure WHERE consumer = 'scans'"))
+        .contains(reason)
+        .noneMatch(text -> text.contains(shelf.name()));
   }
 }

@@ -182,6 +182,79 @@ abstract class StockContract {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"/listener", "/inbox"})
+  void aMessageLeavesNothingAfterAnErrorOrAnUndeclaredCheckedException(String channel) {
+    InboxDifferential inbox = new InboxDifferential(defaultDeployment, channel);
+    assertThat(
+            Stream.concat(
+                    Script.Ending.withError().stream(), Stream.of(Script.Ending.THROW_CHECKED))
+                .flatMap(end -> inbox.remainsOf(Script.valueOf("ADD " + end)).stream()))
+        .isEmpty();
+  }
+
+  @ParameterizedTest
+  @MethodSource("org.example.stock.web.Script$Ending#withError")
+  void anErrorLeavesNeitherEventNorEffectWithOrWithoutAKey(Script.Ending ending) {
+    StockClient.Shelf shelf = defaultDeployment.newShelf();
+    shelf.postScriptWithEvent("", "ADD " + ending).send();
+    assertThat(shelf.items()).isEqualTo(StockClient.INITIAL_ITEMS);
+    assertThat(shelf.eventCount()).isZero();
+
+    assertFailsTwiceAndLeavesNothing(shelf, shelf.postScriptWithEvent("", "ADD " + ending));
+
+    shelf.postScriptWithEvent("", "ADD CREATED").send().assertStatus(201);
+    assertThat(shelf.eventCount()).isOne();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"items, '', ADD", "items, /key-required, ADD_BY_EJB", "plain, '', ADD"})
+  void withAKeyAnErrorAlsoRollsBackTheBeansThatHaveReturned(
+      String resource, String operation, String step) {
+    for (Script.Ending ending : Script.Ending.withError()) {
+      StockClient.Shelf shelf = defaultDeployment.newShelf();
+      assertFailsTwiceAndLeavesNothing(shelf, shelf.post(resource, operation, step + " " + ending));
+    }
+  }
+
+  /** The retry shows that no success is stored, and that the key is not left in progress. */
+  private static void assertFailsTwiceAndLeavesNothing(StockClient.Shelf shelf, Call call) {
+    Call keyed = call.key(shelf.name());
+    Answer response = keyed.send();
+    Answer retry = keyed.send();
+    assertThat(response.status()).as(response.text()).isIn(409, 500);
+    assertThat(retry.status()).as(retry.text()).isEqualTo(response.status());
+    assertThat(retry.isReplay()).isEqualTo(response.status() == 409);
+    assertThat(shelf.items()).isEqualTo(StockClient.INITIAL_ITEMS);
+    assertThat(shelf.eventCount()).isZero();
+  }
+
+  @Test
+  void anObjectMessageWithoutAnIdIsRedeliveredAfterFailuresAndTakesEffectOnce() {
+    defaultDeployment.assertScansAreRedelivered();
+  }
+
+  @Test
+  void theErrorForAnObjectMessageNamesTheOtherFormOfReceive() {
+    String id = defaultDeployment.newShelf().name();
+    String hint = "receive(consumer, message, id, fingerprint, effect)";
+    assertThat(defaultDeployment.post("/mail/" + id + "/object-for-text", "").send().text())
+        .isEqualTo("false");
+    assertThat(
+            database
+                .rows()
+                .run("SELECT reason FROM message_failure WHERE message_id LIKE ?", "%" + id))
+        .singleElement()
+        .asString()
+        .contains("not a text message", hint);
+    await().until(() -> server.log().contains(hint));
+  }
+
+  @Test
+  void theServerHasAllThatTheLibraryCallsByReflection() {
+    assertThat(server.log()).doesNotContain("by reflection", "cannot see the resources");
+  }
+
+  @ParameterizedTest
   @EnumSource(names = "NONE", mode = EnumSource.Mode.EXCLUDE)
   void aRolledBackOperationReportsFailureEvenIfAnInterceptorWritesEarly(Mishap fault) {
     StockClient.Shelf shelf = defaultDeployment.newShelf();
@@ -254,7 +327,7 @@ abstract class StockContract {
   @Test
   void aKeyChangesNothingInAResourceThatCannotBeIntercepted() {
     Stream<Script> scripts =
-        Stream.of(Script.Ending.values())
+        Script.Ending.withoutError().stream()
             .map(ending -> new Script(List.of(Script.Step.ADD, Script.Step.HIDE_SECRET), ending));
 
     assertThat(new Differential(defaultDeployment, "plain").differences(scripts)).isEmpty();
