@@ -45,7 +45,7 @@ class CommittingTransaction {
           try {
             work.run();
           } catch (Throwable e) {
-            // Containers commit after an undeclared checked exception, and Payara after an Error.
+            // Containers commit after an undeclared checked exception, and may after an Error.
             if (transactions.getTransactionStatus() == Status.STATUS_ACTIVE) {
               transactions.setRollbackOnly();
             }

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /**
  * Runs inside the transaction of each transactional bean. It reports the call to {@link
- * CommitWatch}, and marks the transaction for rollback after an {@link Error}, because Payara would
+ * CommitWatch}, and marks the transaction for rollback after an {@link Error}, because a server may
  * commit the half of the work that is done.
  */
 @Interceptor
