@@ -28,6 +28,7 @@ import org.justonce.messaging.OutboxRelay;
 import org.justonce.outbound.OutboundSwitch;
 import org.justonce.platform.Database;
 import org.justonce.platform.Figures;
+import org.justonce.platform.PeriodicWork;
 import org.justonce.platform.StoreFailure;
 import org.justonce.platform.StoredInstant;
 import org.justonce.provider.PaymentProvider;
@@ -46,6 +47,7 @@ class ConcernFinder {
   private static final int MAX_COUNTED_DEAD_LETTERS = DeadLetterFigures.MOST;
 
   @EJB private OutboxRelay outboxPublisher;
+  @EJB private PeriodicWork scheduler;
   @Inject private DeadLetterFigures deadLetters;
   @Inject private BusinessConcerns businessConcerns;
   @Inject private FailFastSwitch failFast;
@@ -71,6 +73,7 @@ class ConcernFinder {
     allConcerns.addAll(queues.concerns());
     deadLetters.queues().stream().map(ConcernFinder::deadLetterConcern).forEach(allConcerns::add);
     stuckRequestsConcern().ifPresent(allConcerns::add);
+    scheduler.failing().forEach((job, cause) -> allConcerns.add(jobConcern(job, cause)));
     try {
       recoveries.list().stream()
           .filter(Recovery::isUnchecked)
@@ -106,6 +109,10 @@ class ConcernFinder {
     return allConcerns.stream()
         .sorted(Comparator.comparing(concern -> !concern.isUrgent()))
         .toList();
+  }
+
+  private static Concern jobConcern(String job, String cause) {
+    return new Concern("A background job fails: " + job, 0, null, cause, "node.xhtml", false);
   }
 
   private Optional<Concern> failFastConcern() {

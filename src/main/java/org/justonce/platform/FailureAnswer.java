@@ -51,17 +51,21 @@ public final class FailureAnswer {
     return switch (database.classify(thrown)) {
       case BUSY -> failureResponse(CommonProblem.BUSY, "Could not get a lock in time.", thrown);
       case UNAVAILABLE ->
-          failureResponse(
-              CommonProblem.STORE_UNAVAILABLE,
-              EmptyPool.isCauseOf(thrown)
-                  ? "No database connection is free."
-                  : "The database did not answer.",
-              thrown);
+          failureResponse(CommonProblem.STORE_UNAVAILABLE, unavailableDetail(thrown), thrown);
       case OTHER ->
           isTransactionTimeout(thrown)
               ? failureResponse(CommonProblem.BUSY, "The transaction took too long.", thrown)
               : failureResponse(CommonProblem.INTERNAL_ERROR, "The operation failed.", thrown);
     };
+  }
+
+  static String unavailableDetail(Throwable thrown) {
+    if (OutageSigns.isOfOneStatement(thrown)) {
+      return "The database rejected a statement. The server's log names the cause.";
+    }
+    return EmptyPool.isCauseOf(thrown)
+        ? "No database connection is free."
+        : "The database did not answer.";
   }
 
   /** Responds with the given problem if a retry is safe, and else with "effect unknown". */
@@ -77,6 +81,8 @@ public final class FailureAnswer {
       log.error("Operation failed: " + problem.instance(), thrown);
     } else if (!isRetrySafe) {
       log.warnEach("Operation failed and may have taken effect: " + problem.instance(), thrown);
+    } else if (OutageSigns.isOfOneStatement(thrown)) {
+      log.warnEach("Operation failed: " + problem.instance(), thrown);
     }
     return problem.toResponse();
   }

@@ -167,7 +167,7 @@ public final class Log {
     return NUMBER.matcher(line(text)).replaceAll("");
   }
 
-  private static boolean isOutage(Throwable thrown) {
+  static boolean isOutage(Throwable thrown) {
     // Before a failover, requests wait in vain for the locks of commits that hang.
     return OutageSigns.ofDatabase(thrown)
         || OutageSigns.ofBroker(thrown)

@@ -23,12 +23,27 @@ final class OutageSigns {
               + "|RemoteDisconnect|UnBlocked|ObjectClosed|TransactionOutcomeUnknown)Exception"
               + "|java\\.lang\\.IllegalStateException: No ActiveMQChannelHandler");
 
+  /**
+   * PostgreSQL's states for an object that is not in the required state, such as a published table
+   * without a replica identity, for {@code temp_file_limit}, and for a missing or broken file.
+   */
+  private static final Pattern STATE_OF_ONE_OBJECT = Pattern.compile("55000|53400|58...");
+
+  /** With these severities, the same states end the session or reject a new one. */
+  private static final Pattern END_OF_SESSION = Pattern.compile("\\b(FATAL|PANIC):");
+
   private OutageSigns() {}
+
+  /** Whether a working database has rejected a statement with a state that an outage also has. */
+  static boolean isOfOneStatement(Throwable thrown) {
+    return SqlFailures.hasState(thrown, STATE_OF_ONE_OBJECT.asMatchPredicate())
+        && causes(thrown).stream().noneMatch(t -> END_OF_SESSION.matcher(t.toString()).find());
+  }
 
   /** A statement that exceeds a time limit is no outage: its stack trace shows which one it is. */
   static boolean ofDatabase(Throwable thrown) {
     if (SqlFailures.classify(thrown) == StoreFailure.UNAVAILABLE) {
-      return !SqlFailures.hasState(thrown, SqlDialect::isTimeLimit);
+      return !SqlFailures.hasState(thrown, SqlDialect::isTimeLimit) && !isOfOneStatement(thrown);
     }
     // This is all that Open Liberty says of a connection that is lost during a commit.
     return causes(thrown).stream().anyMatch(HeuristicMixedException.class::isInstance)

@@ -13,7 +13,10 @@ import jakarta.enterprise.concurrent.ManagedThreadFactory;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
@@ -38,6 +41,12 @@ public class PeriodicWork {
   /** Work that runs less often would notice the end of an outage too late. */
   private static final Duration LONGEST_WATCHING_PERIOD = Duration.ofSeconds(5);
 
+  /** Work that runs less often would take too long to fail several times in a row. */
+  private static final Duration LONGEST_FREQUENT_PERIOD = Duration.ofSeconds(30);
+
+  private static final int FAILED_RUNS_TO_REPORT = 3;
+
+  private final Map<String, String> failingWork = new ConcurrentSkipListMap<>();
   private final Outage database = new Outage("The database");
   private final Outage broker = new Outage("The broker");
 
@@ -96,6 +105,15 @@ public class PeriodicWork {
     oneThreadMore(period, name).execute(() -> runWheneverWoken(period, attempts, wakeUp));
   }
 
+  /**
+   * Returns the name of each work that keeps failing, with the cause of its last failure. That is
+   * work whose last three runs have thrown. If its period is above 30 seconds, one run is enough,
+   * unless an outage or a lock has caused the failure.
+   */
+  public Map<String, String> failing() {
+    return new TreeMap<>(failingWork);
+  }
+
   private synchronized ScheduledThreadPoolExecutor oneThreadMore(Duration period, String name) {
     if (period.isNegative() || period.isZero()) {
       throw new IllegalArgumentException("the interval of \"" + name + "\" must be above 0");
@@ -107,7 +125,7 @@ public class PeriodicWork {
   private void runWheneverWoken(Duration period, Attempts attempts, WakeUp wakeUp) {
     try {
       while (!threads.isShutdown()) {
-        if (attempts.hasFailed) {
+        if (attempts.failedRuns > 0) {
           TimeUnit.NANOSECONDS.sleep(period.toNanos());
         } else {
           wakeUp.await(period);
@@ -137,16 +155,18 @@ public class PeriodicWork {
     private final String name;
     private final Runnable work;
     private final boolean watchesOutages;
+    private final boolean isRare;
 
     /** The reasons that were logged under this work's name since its last success. */
     private final Set<String> failures = new HashSet<>();
 
-    private boolean hasFailed;
+    private long failedRuns;
 
     Attempts(String name, Runnable work, Duration period) {
       this.name = name;
       this.work = work;
       this.watchesOutages = period.compareTo(LONGEST_WATCHING_PERIOD) <= 0;
+      this.isRare = period.compareTo(LONGEST_FREQUENT_PERIOD) > 0;
     }
 
     @Override
@@ -163,11 +183,15 @@ public class PeriodicWork {
           LOG.info(name + " works again");
         }
         failures.clear();
-        hasFailed = false;
+        failedRuns = 0;
+        failingWork.remove(name);
       } catch (Exception | Error e) {
-        hasFailed = true;
+        failedRuns++;
         if (threads.isShutdown()) {
           return;
+        }
+        if (failedRuns >= FAILED_RUNS_TO_REPORT || (isRare && !Log.isOutage(e))) {
+          failingWork.put(name, Log.line(OutageSigns.describe(e)));
         }
         if (!isLoggedAsOutage(e, beganAt) && SqlFailures.recordIfNew(e, failures)) {
           LOG.warnEach(name + " failed; retrying", e);

@@ -22,6 +22,14 @@ class FailureAnswerTest {
   }
 
   @Test
+  void aRejectedStatementIsNotCalledADatabaseThatDoesNotRespond() {
+    assertThat(FailureAnswer.unavailableDetail(new SQLException("ERROR: no identity", "55000")))
+        .startsWith("The database rejected a statement.");
+    assertThat(FailureAnswer.unavailableDetail(new SQLException("FATAL: not now", "55000")))
+        .isEqualTo("The database did not answer.");
+  }
+
+  @Test
   void aFailedStatementOrABugIsNoTimeout() {
     Throwable rejection = new RollbackException("commit failed");
     rejection.initCause(new SQLException("a constraint", "23514"));

@@ -11,6 +11,7 @@ import java.net.ConnectException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -189,6 +190,79 @@ class PeriodicWorkTest {
 
     assertThat(outages.records()).hasSize(2);
     assertThat(log.records()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"55000", "53400", "58P01"})
+  void aRejectedStatementIsReportedWithItsCauseAndIsNoOutage(String state) {
+    AtomicBoolean isBroken = new AtomicBoolean(true);
+    work.every(SHORT, "healthy", () -> {});
+    work.every(
+        SHORT,
+        "posting",
+        () -> {
+          if (isBroken.get()) {
+            throw new PersistenceException(new SQLException("ERROR: the cause\nHint", state));
+          }
+        });
+
+    await().until(() -> !work.failing().isEmpty());
+    assertThat(work.failing())
+        .isEqualTo(Map.of("posting", "SQLState " + state + ", ERROR: the cause"));
+    assertThat(outages.records()).isEmpty();
+    assertThat(lines(Level.WARNING)).containsExactly("posting failed; retrying");
+    isBroken.set(false);
+    await().until(() -> work.failing().isEmpty());
+  }
+
+  @Test
+  void aDatabaseThatTakesNoConnectionsIsAnOutage() {
+    work.every(
+        SHORT,
+        "relay",
+        () -> {
+          throw new PersistenceException(
+              new SQLException("FATAL: database is not currently accepting connections", "55000"));
+        });
+
+    await().until(() -> work.failing().containsKey("relay"));
+    assertThat(outages.messages()).singleElement().asString().contains("database is unavailable");
+  }
+
+  @Test
+  void twoFailedRunsInARowAreNotReported() {
+    AtomicInteger runs = new AtomicInteger();
+    AtomicBoolean wasReported = new AtomicBoolean();
+    work.every(
+        SHORT,
+        "flaky",
+        () -> {
+          wasReported.compareAndSet(false, !work.failing().isEmpty());
+          if (runs.incrementAndGet() % 3 != 0) {
+            throw new IllegalStateException("as expected");
+          }
+        });
+
+    await().until(() -> runs.get() > 9);
+    assertThat(wasReported).isFalse();
+  }
+
+  @Test
+  void rareWorkIsReportedAfterOneFailureUnlessAnOutageCausedIt() {
+    for (String state : List.of("08006", "42501")) {
+      WakeUp atStart = new WakeUp();
+      atStart.now();
+      work.every(
+          Duration.ofHours(1),
+          "purge " + state,
+          () -> {
+            throw new PersistenceException(new SQLException("as expected", state));
+          },
+          atStart);
+    }
+
+    await().until(() -> lines(Level.WARNING).size() == 2);
+    assertThat(work.failing()).containsOnlyKeys("purge 42501");
   }
 
   private static void awaitMoreRuns(List<AtomicInteger> runs) {

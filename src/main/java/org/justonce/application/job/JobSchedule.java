@@ -39,13 +39,17 @@ public final class JobSchedule {
     scheduler.every(period, name, job, wakeUp);
   }
 
-  /** Declares a job that works on a batch of ids. An id that fails does not delay the others. */
+  /**
+   * Declares a job that works on a batch of ids. An id that fails does not delay the others, but
+   * the run counts as failed.
+   */
   public void forEach(
       Duration period, String name, Supplier<List<String>> batch, Consumer<String> work) {
     every(
         period,
         name,
         () -> {
+          RuntimeException failure = null;
           for (String id : batch.get()) {
             if (Thread.currentThread().isInterrupted()) {
               return;
@@ -54,7 +58,11 @@ public final class JobSchedule {
               work.accept(id);
             } catch (RuntimeException e) {
               LOG.warn(name + " has failed for " + id, e);
+              failure = e;
             }
+          }
+          if (failure != null) {
+            throw failure;
           }
         });
   }
