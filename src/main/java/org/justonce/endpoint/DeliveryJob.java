@@ -85,6 +85,7 @@ public class DeliveryJob {
     pollsToSkip = backlogs.isEmpty() ? IDLE_POLLS_SKIPPED : 0;
     dispatcher.dispatch(backlogs);
     client.closeExpiredConnections();
+    dispatcher.requireWorkingTurns();
   }
 
   private Attempt send(ClaimedDelivery delivery) {

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.justonce.platform.CallContext;
 import org.justonce.platform.Log;
@@ -55,7 +55,7 @@ final class Dispatcher {
   private final int maxWindow;
   private final Map<String, Lane> lanes = new HashMap<>();
   private final AtomicInteger requestsInFlight = new AtomicInteger();
-  private final AtomicBoolean isDatabaseFailing = new AtomicBoolean();
+  private final AtomicReference<Throwable> lastFailure = new AtomicReference<>();
 
   /** The client must not throw, and {@code threads} must provide a thread for each request. */
   Dispatcher(
@@ -75,6 +75,14 @@ final class Dispatcher {
     }
     lanes.values().forEach(Lane::requestTurnForResults);
     lanes.values().removeIf(lane -> !enabledIds.contains(lane.endpointId) && lane.isIdle());
+  }
+
+  /** Throws if the last turn has failed, so that the job which dispatches counts as failing. */
+  void requireWorkingTurns() {
+    Throwable failure = lastFailure.get();
+    if (failure != null && !lanes.isEmpty()) {
+      throw new IllegalStateException("Cannot claim or record deliveries", failure);
+    }
   }
 
   /** The running requests and unrecorded results of one endpoint. It runs one turn at a time. */
@@ -152,9 +160,9 @@ final class Dispatcher {
             .recordAndClaim(endpointId, toRecord, capacity)
             .ifPresentOrElse(
                 claimed -> startRequests(toRecord.size(), claimed), () -> deferToNextPoll(false));
-        isDatabaseFailing.set(false);
+        lastFailure.set(null);
       } catch (RuntimeException | Error e) {
-        if (!isDatabaseFailing.getAndSet(true)) {
+        if (lastFailure.getAndSet(e) == null) {
           LOG.warn("Deliveries to webhook endpoint " + endpointId + " failed; retrying", e);
         }
         deferToNextPoll(true);

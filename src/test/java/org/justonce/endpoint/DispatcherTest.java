@@ -1,6 +1,8 @@
 package org.justonce.endpoint;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -122,6 +124,20 @@ class DispatcherTest {
       runQueued(requests);
     }
     assertThat(requestCounts).containsExactly(4, 8, 16, 16);
+  }
+
+  @Test
+  void aFailedTurnFailsTheJobUntilATurnSucceeds() {
+    isDatabaseDown.set(true);
+    dispatchTo("good");
+    runQueued(healthyTurns);
+    assertThatThrownBy(dispatcher::requireWorkingTurns).hasRootCauseMessage("the database is down");
+
+    isDatabaseDown.set(false);
+    dispatchTo("good");
+    runQueued(healthyTurns);
+    runQueued(failingTurns);
+    assertThatCode(dispatcher::requireWorkingTurns).doesNotThrowAnyException();
   }
 
   @Test
