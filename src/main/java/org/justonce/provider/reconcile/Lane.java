@@ -35,6 +35,7 @@ final class Lane {
   private final Executor threads;
   private final Semaphore workerPermits = new Semaphore(MAX_WORKERS);
   private final Semaphore retryPermits = new Semaphore(MAX_WORKERS / 2);
+  private volatile RuntimeException lastFailure;
 
   Lane(String name, Work work, Executor threads) {
     this.name = name;
@@ -56,14 +57,24 @@ final class Lane {
     return backlog;
   }
 
+  /** Throws the last failure of a worker, unless one has succeeded since or nothing is due. */
+  void requireWorkingWorkers(WorkItemStore.Backlog backlog) {
+    RuntimeException failure = lastFailure;
+    if (failure != null && backlog.due() > 0) {
+      throw failure;
+    }
+  }
+
   private void workWhileDue() {
     try {
       boolean hasWorked = true;
       while (hasWorked && !Thread.currentThread().isInterrupted()) {
         hasWorked = attemptNext();
+        lastFailure = null;
       }
     } catch (RuntimeException e) {
       // The database failed. The next run reports that, and the item's claim expires.
+      lastFailure = e;
       LOG.trace("A thread of lane " + name + " has failed", e);
     } finally {
       workerPermits.release();

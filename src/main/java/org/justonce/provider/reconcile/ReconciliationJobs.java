@@ -58,7 +58,10 @@ public class ReconciliationJobs {
     allProviders.forEach(provider -> scheduleLane(jobs, provider));
     Lane manualLane = lane(DueWork.MANUAL_LANE);
     jobs.every(
-        INTERVAL, "Refunds for operators", manualLane::run, wakeUps.get(DueWork.MANUAL_LANE));
+        INTERVAL,
+        "Refunds for operators",
+        () -> manualLane.requireWorkingWorkers(manualLane.run()),
+        wakeUps.get(DueWork.MANUAL_LANE));
     jobs.every(
         INTERVAL,
         "Notes of the last webhooks",
@@ -97,6 +100,7 @@ public class ReconciliationJobs {
           oldestWaitSeconds.set(backlog.oldestWait().toSeconds());
           stuckItems.set(backlog.stuck());
           failingSeconds.set(accounts.findOrCreate(name).failingFor().toSeconds());
+          lane.requireWorkingWorkers(backlog);
         },
         wakeUps.get(name));
   }

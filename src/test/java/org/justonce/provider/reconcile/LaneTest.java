@@ -1,6 +1,7 @@
 package org.justonce.provider.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
@@ -45,6 +46,9 @@ class LaneTest {
 
         @Override
         public void attempt(WorkItem item) {
+          if (item.targetId().equals("fails")) {
+            throw new IllegalStateException("the database rejects it");
+          }
           if (item.targetId().equals("hangs")) {
             hangingCallPermits.acquireUninterruptibly();
           }
@@ -91,5 +95,17 @@ class LaneTest {
     enqueue(50, "slow", "new", 1);
     await().until(() -> lane.run() != null && completedIds.size() == 50);
     assertThat(hangingCallPermits.getQueueLength()).isEqualTo(Lane.MAX_WORKERS / 2);
+  }
+
+  @Test
+  void aFailedWorkerFailsTheJobUntilAWorkerSucceeds() {
+    Lane lane = new Lane("broken", work, Runnable::run);
+    enqueue(Lane.MAX_WORKERS, "broken", "fails", 1);
+    assertThatThrownBy(() -> lane.requireWorkingWorkers(lane.run()))
+        .hasMessage("the database rejects it");
+
+    enqueue(1, "broken", "works", 1);
+    lane.requireWorkingWorkers(lane.run());
+    assertThat(completedIds).containsExactly("works");
   }
 }
