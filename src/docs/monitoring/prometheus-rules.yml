@@ -250,6 +250,19 @@ groups:
         annotations:
           summary: "The journal has been incomplete for half an hour. See the log."
           runbook: src/docs/run/alerts.md#a-background-job-is-behind
+      - alert: JustonceJournalDayAhead
+        expr: max(justonce_journal_day_ahead) == 1
+        labels: {severity: warning}
+        annotations:
+          summary: "A wrong clock has opened a future day of the journal, and new entries are booked on that day."
+          runbook: src/docs/run/alerts.md#the-journals-open-day-lies-ahead
+      - alert: JustonceJobFails
+        expr: justonce_jobs_failing > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "A background job keeps failing on {{ $labels.instance }}. Its /health/ready names the job and the cause."
+          runbook: src/docs/run/alerts.md#a-background-job-fails
       - alert: JustonceApprovalWaits
         expr: max(justonce_approvals_oldest_waiting_seconds) > 14400
         labels: {severity: warning}

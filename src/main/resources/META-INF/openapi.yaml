@@ -818,7 +818,7 @@ paths:
           schema: {type: string, format: date}
         - name: to
           in: query
-          description: last day; today if it is left out
+          description: last day; if it is left out, today, or the open day if that is later
           schema: {type: string, format: date}
         - {name: tenant, in: query, description: only its entries, schema: {type: string}}
         - {name: provider, in: query, schema: {type: string}}

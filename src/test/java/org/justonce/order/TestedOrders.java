@@ -40,6 +40,7 @@ import org.justonce.order.value.PlaceOrder;
 import org.justonce.order.value.ProviderTenants;
 import org.justonce.platform.Database;
 import org.justonce.platform.SqlQuery;
+import org.justonce.platform.StoredInstant;
 import org.justonce.platform.TestDatabase;
 import org.justonce.platform.Transactions;
 
@@ -240,7 +241,9 @@ public final class TestedOrders {
     linker =
         transactions.proxyOf(
             ReceiptLinker.class, new ReceiptLinker(payments, locks, bookkeeper, database));
-    journalPosting = transactions.proxyOf(JournalPosting.class, new JournalPosting(database));
+    journalPosting =
+        transactions.proxyOf(
+            JournalPosting.class, new JournalPosting(database, StoredInstant::now));
     journalCatchUp =
         transactions.proxyOf(JournalCatchUp.class, new JournalCatchUp(payments, locks, database));
     journalJobs = new JournalJobs(journalCatchUp, journalPosting);

@@ -29,7 +29,6 @@ import org.justonce.order.journal.JournalCursor;
 import org.justonce.order.journal.JournalEntry;
 import org.justonce.order.journal.JournalQueries;
 import org.justonce.order.journal.JournalRange;
-import org.justonce.order.journal.JournalSelection;
 import org.justonce.platform.PageLimit;
 import org.justonce.security.Roles;
 import org.justonce.spreadsheet.TableFormat;
@@ -49,7 +48,7 @@ public class AdminJournalResource {
   @GET
   public Response list(@BeanParam JournalSearch search, @QueryParam("limit") String limit) {
     int size = PageLimit.read(limit);
-    JournalRange range = rangeOf(search.selection());
+    JournalRange range = journal.range(search.selection());
     List<JournalEntry> entries = journal.page(range, size + 1);
     JournalCursor cursor =
         entries.isEmpty()
@@ -73,17 +72,12 @@ public class AdminJournalResource {
   public Response listAsFile(
       @BeanParam JournalSearch search, @HeaderParam("Accept-Language") String languages)
       throws IOException {
-    JournalRange range = rangeOf(search.selection());
+    JournalRange range = journal.range(search.selection());
     Response file =
         FileResponse.of(
             exporter.write(range, TableFormat.CSV, PreferredLanguage.of(languages)),
             TableFormat.CSV.mediaType(),
             TableFormat.CSV.fileName(JournalExport.fileNameOf(range)));
     return Response.fromResponse(file).header("Journal-Final", range.isFinal()).build();
-  }
-
-  private JournalRange rangeOf(JournalSelection selection) {
-    journal.postWaiting();
-    return journal.range(selection);
   }
 }

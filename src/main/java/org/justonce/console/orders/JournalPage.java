@@ -31,7 +31,6 @@ public class JournalPage extends PagedList<JournalEntry> {
 
   /** Loads a page of the list, or sends all of it as a file if the URL asks for one. */
   public void load() throws IOException {
-    journal.postWaiting();
     loadPage(
         limit -> {
           range =

@@ -38,7 +38,6 @@ public class StatementPage {
   private List<Chart> charts = List.of();
 
   public void load() {
-    journal.postWaiting();
     range = ConsolePage.searchOrShowError(() -> journal.range(JournalSelection.of(period())), null);
     if (range != null) {
       ReportPeriod period = period();

@@ -5,7 +5,9 @@ import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.justonce.application.job.JobSchedule;
 import org.justonce.order.journal.JournalPosting;
@@ -29,6 +31,7 @@ public class JournalJobs {
 
   private volatile Instant caughtUpAt = StoredInstant.now();
   private volatile Instant postedAt = StoredInstant.now();
+  private volatile boolean isDayAhead;
 
   /** For the container. */
   public JournalJobs() {}
@@ -44,8 +47,24 @@ public class JournalJobs {
         "justonce_journal_delay_seconds",
         "The time since this node last found the journal complete and posted.",
         () -> delay().toSeconds());
+    gauges.show(
+        "justonce_journal_day_ahead",
+        "1 while the journal's open day lies ahead, because a clock was wrong.",
+        () -> isDayAhead ? 1 : 0);
     jobs.every(INTERVAL, "Catch-up of the journal", this::catchUp);
     jobs.every(INTERVAL, "Posting of the journal", this::post);
+    jobs.every(INTERVAL, "Check of the journal's open day", this::checkOpenDay);
+  }
+
+  /** Throws {@link IllegalStateException} while the open day lies ahead. */
+  public void checkOpenDay() {
+    Optional<LocalDate> day = posting.openDayAhead();
+    isDayAhead = day.isPresent();
+    if (day.isPresent()) {
+      throw new IllegalStateException(
+          "The journal's open day, %s, lies ahead. See the runbook of JustonceJournalDayAhead"
+              .formatted(day.get()));
+    }
   }
 
   Duration delay() {
@@ -53,7 +72,10 @@ public class JournalJobs {
         caughtUpAt.isBefore(postedAt) ? caughtUpAt : postedAt, StoredInstant.now());
   }
 
-  /** Enters all money that the journal lacks. A row that fails is left to the next run. */
+  /**
+   * Enters all money that the journal lacks. A row that fails is left to the next run, and its
+   * failure is thrown when all other rows are done.
+   */
   public void catchUp() {
     Run run = new Run();
     for (SourceTable table : SourceTable.values()) {
@@ -74,12 +96,13 @@ public class JournalJobs {
 
     // A row that failed by chance gets its day in the next run. One that keeps failing does not
     // hold up the others.
-    if (!run.hasFailed || !run.hasSucceeded) {
+    if (run.failure == null || !run.hasSucceeded) {
       posting.finishBackfill();
     }
-    if (!run.hasFailed) {
-      caughtUpAt = StoredInstant.now();
+    if (run.failure != null) {
+      throw run.failure;
     }
+    caughtUpAt = StoredInstant.now();
   }
 
   /** Posts all entries that wait, and closes the days before today. */
@@ -93,7 +116,7 @@ public class JournalJobs {
 
   private static final class Run {
     boolean hasSucceeded;
-    boolean hasFailed;
+    RuntimeException failure;
 
     void forEach(List<String> ids, Consumer<String> work) {
       for (String id : ids) {
@@ -104,7 +127,7 @@ public class JournalJobs {
           work.accept(id);
           hasSucceeded = true;
         } catch (RuntimeException e) {
-          hasFailed = true;
+          failure = e;
           LOG.warn("The journal cannot record the money with the id " + id, e);
         }
       }

@@ -10,12 +10,16 @@ import java.sql.Date;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Timestamp;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.justonce.application.BusinessTime;
 import org.justonce.platform.Database;
@@ -35,6 +39,9 @@ public class JournalPosting {
 
   /** Stays below the 5000 row locks at which Derby would lock the whole table. */
   private static final int BATCH_SIZE = 2000;
+
+  /** A day may open this long before the node's own clock reaches it. */
+  private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(5);
 
   private static final String POST =
       "UPDATE journal_entry SET entry_number = ?, booking_day = ?, booked_at = ?, value_date = ? WHERE id = ?";
@@ -60,12 +67,20 @@ public class JournalPosting {
 
   private Database database;
 
+  /** The machine's clock. {@link StoredInstant#now} would follow a database's wrong clock. */
+  private InstantSource nodeClock;
+
   /** For the container. */
   public JournalPosting() {}
 
   @Inject
   public JournalPosting(Database database) {
+    this(database, InstantSource.system());
+  }
+
+  public JournalPosting(Database database, InstantSource nodeClock) {
     this.database = database;
+    this.nodeClock = nodeClock;
   }
 
   /** Lets the posting begin, now that the money from before the journal has its entries. */
@@ -77,6 +92,8 @@ public class JournalPosting {
    * Posts the oldest entries that wait. If no others wait, it closes the days before today.
    *
    * @return whether more entries may wait
+   * @throws IllegalStateException if a day would open that this node's clock has not nearly
+   *     reached; nothing is posted, because either clock may be the wrong one
    */
   public boolean postBatch() {
     JournalHead head = JournalHead.read(database);
@@ -111,6 +128,19 @@ public class JournalPosting {
     return entries.size() == BATCH_SIZE;
   }
 
+  /**
+   * Returns the open day if both clocks say that it lies ahead. Tomorrow counts only if it was
+   * opened by a wrong clock, and not by a change of the time zone or by an operator's repair.
+   */
+  public Optional<LocalDate> openDayAhead() {
+    JournalHead head = JournalHead.read(database);
+    Instant latest =
+        Collections.max(List.of(head.now(), nodeClock.instant())).plus(CLOCK_TOLERANCE);
+    return Optional.ofNullable(head.openDay())
+        .filter(
+            day -> day.isAfter(dayOf(latest).plusDays(head.openedAt().isAfter(latest) ? 0 : 1)));
+  }
+
   private List<Waiting> waiting(int limit) {
     String sql =
         """
@@ -123,6 +153,12 @@ public class JournalPosting {
   private JournalHead open(JournalHead head, LocalDate day) {
     if (head.hasOpened(day)) {
       return head;
+    }
+    Instant nodeTime = nodeClock.instant();
+    if (day.isAfter(dayOf(nodeTime.plus(CLOCK_TOLERANCE)))) {
+      throw new IllegalStateException(
+          "The journal does not open %s, because the database's clock says %s and this node's says %s. Correct the wrong clock"
+              .formatted(day, head.now(), nodeTime));
     }
     database.execute(
         "INSERT INTO journal_day (booking_day, first_number, opened_at) VALUES (?, ?, ?)",

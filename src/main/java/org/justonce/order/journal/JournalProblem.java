@@ -11,7 +11,7 @@ public enum JournalProblem implements ProblemType {
       "journal-not-ready",
       503,
       "The journal is not ready",
-      "After an upgrade, the money from before the journal is still being entered.",
+      "The journal would lack money: older money is still being entered after an upgrade, or new entries cannot be posted.",
       "Repeat the request in a few minutes."),
   JOURNAL_CURSOR_LOST(
       "journal-cursor-lost",

@@ -2,7 +2,6 @@ package org.justonce.order.journal;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.persistence.PersistenceException;
 import jakarta.transaction.Transactional;
 import java.sql.Date;
 import java.sql.ResultSet;
@@ -11,6 +10,7 @@ import java.sql.Timestamp;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -26,7 +26,7 @@ import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredInstant;
 import org.justonce.recovery.Recovery;
 
-/** Reads the posted journal. Transaction: required, except for {@link #postWaiting}. */
+/** Reads the posted journal. Transaction: required. */
 @ApplicationScoped
 @Transactional
 public class JournalQueries {
@@ -54,28 +54,44 @@ public class JournalQueries {
   }
 
   /**
-   * Posts what has been committed since the job's last run, so that a reader sees it. If that
-   * fails, what is posted can still be read. Transaction: the caller has none.
-   */
-  @Transactional(Transactional.TxType.SUPPORTS)
-  public void postWaiting() {
-    try {
-      posting.postBatch();
-    } catch (PersistenceException e) {
-      LOG.trace("The journal is read without its newest entries", e);
-    }
-  }
-
-  /**
-   * Finds the entries that are posted now for the selected days.
+   * Posts what has been committed since the job's last run, and finds the entries of the selected
+   * days. If the posting fails, only final days can be read, since others may lack entries.
+   *
+   * <p>Transaction: the caller has none, because the posting needs a connection of its own.
    *
    * @throws ProblemException 503 {@code journal-not-ready}; 409 {@code journal-cursor-lost}
    */
   public JournalRange range(JournalSelection selection) {
+    boolean isPosted = tryPost();
+    JournalRange range = postedRange(selection);
+    if (!isPosted && !range.isFinal()) {
+      throw new ProblemException(
+          JournalProblem.JOURNAL_NOT_READY,
+          "The newest entries cannot be posted. The health check 'jobs' names a lasting cause.");
+    }
+    return range;
+  }
+
+  private boolean tryPost() {
+    try {
+      posting.postBatch();
+      return true;
+    } catch (RuntimeException e) {
+      LOG.trace("Cannot post the journal before it is read", e);
+      return false;
+    }
+  }
+
+  private JournalRange postedRange(JournalSelection requested) {
     JournalHead head = JournalHead.read(database);
     if (!head.isBackfilled()) {
-      throw problem(JournalProblem.JOURNAL_NOT_READY);
+      throw new ProblemException(
+          JournalProblem.JOURNAL_NOT_READY,
+          "After an upgrade, the money from before the journal is still being entered.");
     }
+    LocalDate today = BusinessTime.dayOf(head.now());
+    JournalSelection selection =
+        requested.withDefaultEnd(head.hasOpened(today) ? head.openDay() : today);
     JournalCursor after = selection.after();
     if (after != null
         && new ListQuery("SELECT 1 FROM journal_entry")
@@ -92,7 +108,10 @@ public class JournalQueries {
             after == null ? 0 : after.number() + 1,
             selection.from() == null ? 0 : firstNumberFrom(selection.from()).orElse(end)),
         firstNumberFrom(selection.to().plusDays(1)).orElse(end) - 1,
-        head.openDay() == null ? null : head.openDay().minusDays(1));
+        // A day that has not begun is never called final, so that an operator may reopen it.
+        head.openDay() == null
+            ? null
+            : Collections.min(List.of(head.openDay().minusDays(1), today)));
   }
 
   private static ProblemException problem(JournalProblem type) {

@@ -8,7 +8,7 @@ import org.justonce.application.paging.QueryParameter;
 import org.justonce.order.report.ReportPeriod;
 
 /**
- * Selects journal entries. Except for {@code to}, a null field selects all.
+ * Selects journal entries. A null field selects all.
  *
  * @param isAllocated whether the entries belong to an order
  */
@@ -27,9 +27,15 @@ public record JournalSelection(
         days.from(), days.to(), days.tenant(), null, null, null, null, null);
   }
 
+  JournalSelection withDefaultEnd(LocalDate day) {
+    return new JournalSelection(
+        from, to == null ? day : to, tenant, provider, currency, kind, isAllocated, after);
+  }
+
   /**
    * Reads the query parameters of a list. The days are those of {@link ReportPeriod#read}, but a
-   * cursor needs no first day, and neither do the few unallocated entries.
+   * cursor needs no first day, and neither do the few unallocated entries. Without a last day, the
+   * list goes on to the open day, even if that lies ahead.
    *
    * @param parameters returns the value for a name, or null
    * @throws org.justonce.platform.ProblemException 400 {@code invalid-parameter}
@@ -43,7 +49,7 @@ public record JournalSelection(
         after != null || Boolean.FALSE.equals(isAllocated)
             ? QueryParameter.day("from", parameters.apply("from"))
             : days.from(),
-        days.to(),
+        QueryParameter.day("to", parameters.apply("to")),
         tenant,
         QueryParameter.text("provider", parameters.apply("provider")),
         currency == null ? null : currency.toUpperCase(Locale.ROOT),

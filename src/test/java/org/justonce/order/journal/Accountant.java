@@ -42,7 +42,6 @@ public final class Accountant {
   /** Books the days that have become final, and returns all entries that the cursor has given. */
   public List<JournalEntry> follow() {
     LocalDate firstDiscardedDay = handleRecoveries();
-    journal.postWaiting();
     JournalRange news = continueFollowing(firstDiscardedDay);
     followed.addAll(read(news));
 

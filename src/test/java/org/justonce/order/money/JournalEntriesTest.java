@@ -245,7 +245,7 @@ class JournalEntriesTest extends JournalFixture {
             new PaymentShare(invoiceOf("globex", "G-1", 50), 50, AmountRule.MUST_FIT)),
         DECISION);
     report(DISPUTED, "dp-1", null, 150);
-    shop.services.journal.postWaiting();
+    shop.services.journalJobs.post();
 
     JournalSelection ofAcme = JournalSelection.of(days(0, 0, TenantScope.of("acme")));
     assertThat(shop.services.journal.page(shop.services.journal.range(ofAcme), 100))
@@ -268,7 +268,7 @@ class JournalEntriesTest extends JournalFixture {
     report(REFUNDED, "re-1", null, 20);
     report(DISPUTED, "dp-1", null, 60);
     report(DISPUTE_WON, "dp-1", null, 60);
-    shop.services.journal.postWaiting();
+    shop.services.journalJobs.post();
 
     Statement statement = statement(1, TenantScope.ALL);
     assertThat(statement.providers()).containsExactly(BANK);

@@ -38,7 +38,6 @@ abstract class JournalFixture extends MoneyFixture {
   }
 
   JournalRange range(int day) {
-    shop.services.journal.postWaiting();
     return shop.services.journal.range(JournalSelection.of(days(day, day, TenantScope.ALL)));
   }
 

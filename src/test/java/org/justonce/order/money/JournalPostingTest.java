@@ -207,8 +207,8 @@ class JournalPostingTest extends JournalFixture {
     shop.upgradeFromReleaseWithoutJournal();
     shop.clock.database.execute(
         "UPDATE payment SET claim = 'UNKNOWN' WHERE provider_ref = 'broken'");
-    shop.services.journalJobs.catchUp();
-    shop.services.journalJobs.catchUp();
+    assertThatThrownBy(shop.services.journalJobs::catchUp).hasStackTraceContaining("UNKNOWN");
+    assertThatThrownBy(shop.services.journalJobs::catchUp).hasStackTraceContaining("UNKNOWN");
     assertThat(journal(0)).containsExactly("PAYMENT 100 tx");
 
     shop.clock.database.execute("UPDATE payment SET claim = NULL");
@@ -255,7 +255,6 @@ class JournalPostingTest extends JournalFixture {
   }
 
   private List<JournalEntry> after(JournalCursor cursor) {
-    shop.services.journal.postWaiting();
     JournalSelection selection =
         JournalSelection.read(
             name -> name.equals("after") ? cursor.encode() : null, TenantScope.ALL);
