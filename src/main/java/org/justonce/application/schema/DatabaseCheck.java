@@ -111,7 +111,7 @@ public final class DatabaseCheck implements Check {
               SessionCheck.verify(primary);
               return "the encoding is UTF-8, and each connection keeps its session";
             });
-    if (isUsable && new SchemaCheck(primary, report).run()) {
+    if (isUsable && new SchemaCheck(new Catalog(primary), report).run()) {
       report.databasePassed(primary);
     }
     return isUsable;

@@ -19,8 +19,10 @@ import org.flywaydb.core.api.configuration.Configuration;
  * server and {@code migrate --sql} use that SQL.
  *
  * @param text the script, with its placeholders replaced
+ * @param preparation the file of the same name in {@code sql/before}, or empty. It repairs a
+ *     released migration, whose checksum must not change
  */
-record MigrationScript(String text) {
+record MigrationScript(String text, String preparation) {
 
   /** The timeouts that would abort a long migration. Older PostgreSQL versions lack some. */
   static final String TIMEOUT_SETTINGS =
@@ -77,9 +79,15 @@ record MigrationScript(String text) {
 
   static MigrationScript load(MigrationInfo migration, Configuration configuration) {
     String path = configuration.getLocations()[0].getRootPath() + "/" + migration.getScript();
+    return new MigrationScript(
+        fromSource(read(path, configuration), configuration.getPlaceholders()).text(),
+        read("sql/before/" + migration.getScript(), configuration).strip());
+  }
+
+  /** Returns the empty string if there is no such file. */
+  private static String read(String path, Configuration configuration) {
     try (InputStream file = configuration.getClassLoader().getResourceAsStream(path)) {
-      return fromSource(
-          new String(file.readAllBytes(), StandardCharsets.UTF_8), configuration.getPlaceholders());
+      return file == null ? "" : new String(file.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -87,7 +95,8 @@ record MigrationScript(String text) {
 
   static MigrationScript fromSource(String source, Map<String, String> placeholders) {
     return new MigrationScript(
-        PLACEHOLDER.matcher(source.strip()).replaceAll(name -> placeholders.get(name.group(1))));
+        PLACEHOLDER.matcher(source.strip()).replaceAll(name -> placeholders.get(name.group(1))),
+        "");
   }
 
   /** The script's statements, each on one line and without comments. */
@@ -117,11 +126,12 @@ record MigrationScript(String text) {
 
   /**
    * The first statements of the migration's transaction. They lift the timeouts, make autovacuum
-   * release the tables, and limit the wait for locks that block writers.
+   * release the tables, limit the wait for locks that block writers, and run the preparation.
    */
   String preamble(int lockWaitMs) {
     String names = lockedRelations().collect(Collectors.joining(","));
-    return PREAMBLE.formatted(TIMEOUT_SETTINGS, names, lockWaitMs);
+    return PREAMBLE.formatted(TIMEOUT_SETTINGS, names, lockWaitMs)
+        + (preparation.isEmpty() ? "" : ";\n" + preparation);
   }
 
   /** The tables and indexes that the script changes or references. */

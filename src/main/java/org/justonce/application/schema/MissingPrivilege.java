@@ -28,14 +28,24 @@ final class MissingPrivilege {
         AND NOT (has_schema_privilege(n.oid, 'USAGE') AND has_schema_privilege(n.oid, 'CREATE'))
         AND NOT EXISTS (SELECT 1 FROM pg_class WHERE relnamespace = n.oid AND relname = 'schema_history' AND NOT pg_has_role(relowner, 'USAGE'))""";
 
+  /** Returns the advice if the tables are in a schema of the search path that is not usable. */
+  private static final String USAGE_ADVICE =
+      """
+      SELECT format('The database user %1$I may not use the schema %2$I. Have its owner run: GRANT USAGE ON SCHEMA %2$I TO %1$I;', current_user, nspname)
+      FROM pg_namespace n JOIN pg_class ON relnamespace = n.oid AND relname = 'schema_history'
+      WHERE nspname = ANY (regexp_split_to_array(replace(replace(current_setting('search_path'), '"', ''), '$user', current_user), ', *'))""";
+
   private MissingPrivilege() {}
 
   /** Throws {@link IllegalStateException} if the user may not even use the schema. */
   static void requireSchema(Connection connection) throws SQLException {
-    Optional<String> grantAdvice =
-        connection.getSchema() == null ? grantAdvice(connection) : Optional.empty();
-    if (grantAdvice.isPresent()) {
-      throw new IllegalStateException(grantAdvice.get());
+    if (connection.getSchema() != null) {
+      return;
+    }
+    String usageAdvice = OnlineMigration.queryString(connection, USAGE_ADVICE);
+    String advice = usageAdvice != null ? usageAdvice : grantAdvice(connection).orElse(null);
+    if (advice != null) {
+      throw new IllegalStateException(advice);
     }
   }
 

@@ -1,11 +1,9 @@
 package org.justonce.application.schema;
 
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.MigrationInfo;
 import org.flywaydb.core.api.MigrationInfoService;
@@ -13,7 +11,7 @@ import org.flywaydb.core.api.output.ValidateOutput;
 import org.justonce.setting.CheckReport;
 
 /** Predicts from PostgreSQL's catalog whether a start could migrate and use the tables. */
-record SchemaCheck(DataSource database, CheckReport report) {
+record SchemaCheck(Catalog catalog, CheckReport report) {
 
   private static final String MIGRATIONS = "migrations";
   private static final List<String> HISTORY = List.of(SchemaMigration.HISTORY);
@@ -25,15 +23,29 @@ record SchemaCheck(DataSource database, CheckReport report) {
       WHERE relnamespace = to_regnamespace(quote_ident(current_schema())) AND relkind IN ('r', 'v', 'S')
         AND NOT EXISTS (SELECT FROM pg_depend WHERE objid = c.oid AND deptype = 'e') AND to_regclass('schema_history') IS NULL""";
 
+  /** The condition under which PostgreSQL rejects an UPDATE or DELETE of the table {@code c}. */
+  private static final String PUBLISHED_WITHOUT_IDENTITY =
+      """
+      relreplident <> 'f' AND NOT EXISTS (SELECT FROM pg_index WHERE indrelid = c.oid
+          AND CASE relreplident WHEN 'd' THEN indisprimary WHEN 'i' THEN indisreplident END)
+        AND name IN (SELECT tablename FROM pg_publication_tables JOIN pg_publication USING (pubname)
+          WHERE schemaname = current_schema() AND (pubupdate OR pubdelete))""";
+
+  /** Running nodes post each entry within seconds. */
+  private static final String UNPOSTED_SINCE =
+      """
+      SELECT min(booked_at) FROM journal_entry, journal_head
+      WHERE entry_number IS NULL AND is_backfilled = 1 AND booked_at < now() - interval '1 minute'""";
+
   /** Returns whether both the rights and the migrations have passed. */
   boolean run() {
     Flyway flyway;
     MigrationInfoService history;
     try {
-      requireRights(HISTORY, "SELECT");
+      catalog.requireRights(HISTORY, "SELECT");
       flyway =
           Flyway.configure(new MigrationClassLoader())
-              .configuration(SchemaMigration.schema(database).getConfiguration())
+              .configuration(SchemaMigration.schema(catalog.database()).getConfiguration())
               .ignoreMigrationPatterns("*:future", "*:pending")
               .load();
       history = flyway.info();
@@ -51,10 +63,40 @@ record SchemaCheck(DataSource database, CheckReport report) {
         && canMigrate) {
       report.warn(MIGRATIONS, "the schema is newer than this jar. Go back by one release at most");
     }
+    report.test("publications", () -> publications(tables, pending));
+    if (hasRights && canMigrate && tables.contains("journal_entry")) {
+      report.test("journal", this::journal);
+    }
     return hasRights && canMigrate;
   }
 
-  private static List<MigrationScript> scripts(Flyway flyway, MigrationInfo[] migrations) {
+  private String journal() throws SQLException {
+    String since = catalog.query(UNPOSTED_SINCE);
+    if (since == null) {
+      return "no entry waits to be posted";
+    }
+    report.warn("journal", "entries since " + since + " are not posted. See the health of a node");
+    return "its tables are readable";
+  }
+
+  private String publications(List<String> tables, List<MigrationScript> pending)
+      throws SQLException {
+    String unchangeable = catalog.filter(tables, PUBLISHED_WITHOUT_IDENTITY);
+    if (unchangeable == null) {
+      return "no published table lacks a replica identity";
+    }
+    String problem =
+        "these published tables lack a replica identity, so updates fail: " + unchangeable;
+    String upgrade = pending.stream().map(MigrationScript::text).collect(Collectors.joining());
+    if (Stream.of(unchangeable.split(", ")).allMatch(name -> upgrade.contains(name + " REPLICA"))) {
+      report.warn("publications", problem);
+      return "the pending migrations add the replica identities";
+    }
+    throw new IllegalStateException(
+        problem + ". Have their owner run ALTER TABLE ... REPLICA IDENTITY FULL for each");
+  }
+
+  static List<MigrationScript> scripts(Flyway flyway, MigrationInfo[] migrations) {
     return Stream.of(migrations)
         .filter(
             migration -> migration.getState().isResolved() && !migration.getType().isSynthetic())
@@ -63,7 +105,7 @@ record SchemaCheck(DataSource database, CheckReport report) {
   }
 
   private String rights(List<String> tables, List<MigrationScript> pending) throws SQLException {
-    requireRights(tables, "SELECT", "INSERT", "UPDATE", "DELETE");
+    catalog.requireRightsOfANode(tables);
     if (pending.isEmpty()) {
       return "the user may read and write all %d tables".formatted(tables.size());
     }
@@ -73,27 +115,13 @@ record SchemaCheck(DataSource database, CheckReport report) {
             .flatMap(script -> script.statements().stream())
             .anyMatch(sql -> sql.startsWith("CREATE"));
     if ((creates
-            && query("SELECT 1 WHERE NOT has_schema_privilege(current_schema(), 'CREATE')") != null)
-        || filter(changed, "NOT pg_has_role(relowner, 'USAGE')") != null) {
-      throw new IllegalStateException(MissingPrivilege.upgradeAdvice(database));
+            && catalog.query("SELECT 1 WHERE NOT has_schema_privilege(current_schema(), 'CREATE')")
+                != null)
+        || catalog.filter(changed, "NOT pg_has_role(relowner, 'USAGE')") != null) {
+      throw new IllegalStateException(MissingPrivilege.upgradeAdvice(catalog.database()));
     }
-    requireRights(HISTORY, "INSERT");
+    catalog.requireRights(HISTORY, "INSERT");
     return "the user may apply the pending migrations";
-  }
-
-  private void requireRights(List<String> tables, String... rights) throws SQLException {
-    String denied =
-        filter(
-            tables,
-            Stream.of(rights)
-                .map(right -> "NOT has_table_privilege(c.oid, '" + right + "')")
-                .collect(Collectors.joining(" OR ")));
-    if (denied != null) {
-      throw new IllegalStateException(
-          "the user lacks rights on tables. Have their owner run: GRANT %s ON %s TO %s;"
-              .formatted(
-                  String.join(", ", rights), denied, query("SELECT quote_ident(current_user)")));
-    }
   }
 
   private String migrations(Flyway flyway, MigrationInfoService history, List<String> tables)
@@ -108,13 +136,13 @@ record SchemaCheck(DataSource database, CheckReport report) {
                   .collect(Collectors.joining("; "))
               + ". Use the jar that made this schema, or restore a backup");
     }
-    String foreign = query(FOREIGN_RELATION);
+    String foreign = catalog.query(FOREIGN_RELATION);
     if (foreign != null) {
       throw new IllegalStateException(
           "the schema has no migration history, but is not empty: it has %s. Set JUSTONCE_DB_NAME to an empty database"
               .formatted(foreign));
     }
-    String missing = filter(tables, "c.oid IS NULL");
+    String missing = catalog.filter(tables, "c.oid IS NULL");
     if (missing != null) {
       throw new IllegalStateException("tables are missing: " + missing + ". Restore a backup");
     }
@@ -124,19 +152,5 @@ record SchemaCheck(DataSource database, CheckReport report) {
                 ? "no tables yet"
                 : "version " + history.current().getVersion(),
             history.pending().length);
-  }
-
-  /** Lists those of the tables and indexes that meet the condition; null if none does. */
-  private String filter(List<String> relations, String condition) throws SQLException {
-    return query(
-        "SELECT string_agg(name, ', ' ORDER BY name) FROM unnest('{%s}'::text[]) name LEFT JOIN pg_class c ON c.oid = to_regclass(name) WHERE %s"
-            .formatted(String.join(",", relations), condition));
-  }
-
-  /** Returns null if the query finds no row. */
-  private String query(String sql) throws SQLException {
-    try (Connection connection = database.getConnection()) {
-      return OnlineMigration.queryString(connection, sql);
-    }
   }
 }

@@ -46,6 +46,7 @@ public class SchemaMigration {
   private static final Log LOG = Log.of(SchemaMigration.class);
 
   static final String HISTORY = "schema_history";
+  static final String DEVELOPMENT_HISTORY = "development_data_history";
   private static final int ANSWER_SECONDS = 2;
 
   /** In the names that the library gives, which fold no case. */
@@ -186,7 +187,7 @@ public class SchemaMigration {
   }
 
   private static Flyway developmentData(DataSource dataSource) {
-    return SchemaUpgrade.configure(dataSource, "classpath:sql/dev", "development_data_history")
+    return SchemaUpgrade.configure(dataSource, "classpath:sql/dev", DEVELOPMENT_HISTORY)
         .baselineOnMigrate(true)
         .baselineVersion("0")
         .load();

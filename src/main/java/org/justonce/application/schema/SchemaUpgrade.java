@@ -81,7 +81,7 @@ final class SchemaUpgrade {
     return all;
   }
 
-  private static SqlDialect dialect(DataSource dataSource) {
+  static SqlDialect dialect(DataSource dataSource) {
     try (Connection connection = dataSource.getConnection()) {
       return SqlDialect.of(connection);
     } catch (SQLException e) {

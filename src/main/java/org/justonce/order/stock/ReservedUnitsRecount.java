@@ -26,12 +26,12 @@ public class ReservedUnitsRecount {
   /** All sums are of one snapshot, so orders may change meanwhile. */
   private static final String ADD_DIFFERENCES =
       """
-      SELECT sku, add_reserved_units(sku, CAST(SUM(units) AS BIGINT)) FROM (
+      INSERT INTO reserved_units (sku, units) SELECT sku, SUM(units) FROM (
         SELECT l.sku, l.quantity FROM customer_order o JOIN order_line l ON l.order_id = o.id
         WHERE o.status = 'INVENTORY_RESERVED' AND l.sku IS NOT NULL
         UNION ALL SELECT sku, -ordered FROM product
         UNION ALL SELECT sku, -units FROM reserved_units) AS counts (sku, units)
-      GROUP BY sku HAVING SUM(units) <> 0""";
+      GROUP BY sku HAVING SUM(units) <> 0 RETURNING sku""";
 
   private Database database;
 

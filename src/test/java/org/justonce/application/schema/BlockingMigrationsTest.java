@@ -39,11 +39,12 @@ class BlockingMigrationsTest {
           "ADD CONSTRAINT \\w+ UNIQUE USING INDEX \\w+",
           "DROP (COLUMN|CONSTRAINT) \\w+",
           "ALTER COLUMN \\w+ (DROP NOT NULL|DROP DEFAULT|SET DEFAULT [^,]+)",
+          "REPLICA IDENTITY FULL",
           "(RE)?SET \\(\\)");
 
   private static final Pattern CATALOG_CHANGE =
       Pattern.compile(
-          "(?i)ALTER TABLE \\w+ (%1$s)(, (%1$s))*|DROP (TABLE|INDEX) \\w+|CREATE (FUNCTION|TRIGGER) .*"
+          "(?i)ALTER TABLE \\w+ (%1$s)(, (%1$s))*|DROP (TABLE|INDEX) \\w+|CREATE (OR REPLACE )?FUNCTION .*|CREATE TRIGGER .*"
               .formatted(CATALOG_ACTION));
 
   /** Statements that may read a whole table, but do not lock it against writers. */
@@ -51,6 +52,11 @@ class BlockingMigrationsTest {
       Pattern.compile(
           "(?i)(INSERT|UPDATE|DELETE|ANALYZE) .*|ALTER TABLE \\w+ VALIDATE CONSTRAINT \\w+"
               + "|DO 'BEGIN IF EXISTS \\(SELECT FROM \\w+\\) THEN ANALYZE [\\w, ]+; END IF; END'");
+
+  /** Changing a function locks no table. */
+  private static final Pattern FUNCTION_CHANGE =
+      Pattern.compile(
+          "DO 'BEGIN EXECUTE format\\(''ALTER FUNCTION [^';]+'', current_schema\\(\\)\\); END'");
 
   private static final Pattern NEW_TABLE =
       Pattern.compile("(?i)CREATE TABLE (\\w+) \\((?!.*\\bSELECT\\b).*");
@@ -135,6 +141,7 @@ class BlockingMigrationsTest {
             || statements.stream().anyMatch(sql -> sql.matches("(?i).* REFERENCES .*"));
     return onOldTables.stream()
         .filter(sql -> !CATALOG_CHANGE.matcher(outline(sql)).matches())
+        .filter(FUNCTION_CHANGE.asMatchPredicate().negate())
         .filter(sql -> takesLock || !TABLE_SCAN.matcher(sql).matches())
         .toList();
   }

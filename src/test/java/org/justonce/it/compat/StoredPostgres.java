@@ -52,6 +52,11 @@ record StoredPostgres(PostgresDatabase database) implements StoredDatabase {
       WHERE relnamespace = CAST('public' AS regnamespace) AND relkind = 'r' AND reloptions IS NOT NULL
       ORDER BY relname""";
 
+  private static final String REPLICA_IDENTITY_QUERY =
+      """
+      SELECT format('ALTER TABLE %I REPLICA IDENTITY FULL', relname) FROM pg_class
+      WHERE relnamespace = CAST('public' AS regnamespace) AND relreplident = 'f' ORDER BY relname""";
+
   private static final String FUNCTION_DDL_QUERY =
       """
       SELECT pg_get_functiondef(oid) FROM pg_proc
@@ -87,6 +92,7 @@ record StoredPostgres(PostgresDatabase database) implements StoredDatabase {
     script.addAll(rows.run(CONSTRAINT_DDL_QUERY));
     script.addAll(rows.run(INDEX_DDL_QUERY));
     script.addAll(rows.run(TABLE_OPTIONS_QUERY));
+    script.addAll(rows.run(REPLICA_IDENTITY_QUERY));
     script.addAll(rows.run(FUNCTION_DDL_QUERY));
     script.addAll(rows.run(TRIGGER_DDL_QUERY));
     UncheckedIo.run(
