@@ -22,14 +22,15 @@ public class RightsWatch {
   private List<String> tables;
 
   void schedule(@Observes JobSchedule jobs) {
-    if (SchemaUpgrade.dialect(dataSource).isRemote()) {
-      WakeUp atStart = new WakeUp();
-      atStart.now();
-      jobs.every(Duration.ofMinutes(1), "Check of the database rights", this::check, atStart);
-    }
+    WakeUp atStart = new WakeUp();
+    atStart.now();
+    jobs.every(Duration.ofMinutes(1), "Check of the database rights", this::check, atStart);
   }
 
   private void check() {
+    if (!SchemaUpgrade.dialect(dataSource).isRemote()) {
+      return; // The embedded Derby has no users.
+    }
     if (tables == null) {
       Flyway flyway = SchemaMigration.schema(dataSource);
       tables =
