@@ -2,6 +2,7 @@ package org.justonce.console;
 
 import jakarta.ejb.EJB;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Any;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.justonce.admin.DeadLetterFigures;
 import org.justonce.admin.UnresolvedPayments;
+import org.justonce.application.job.JobReadiness;
 import org.justonce.console.messages.QueuesPage;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.Concern;
@@ -28,7 +30,6 @@ import org.justonce.messaging.OutboxRelay;
 import org.justonce.outbound.OutboundSwitch;
 import org.justonce.platform.Database;
 import org.justonce.platform.Figures;
-import org.justonce.platform.PeriodicWork;
 import org.justonce.platform.StoreFailure;
 import org.justonce.platform.StoredInstant;
 import org.justonce.provider.PaymentProvider;
@@ -47,7 +48,7 @@ class ConcernFinder {
   private static final int MAX_COUNTED_DEAD_LETTERS = DeadLetterFigures.MOST;
 
   @EJB private OutboxRelay outboxPublisher;
-  @EJB private PeriodicWork scheduler;
+  @Inject @Any private JobReadiness jobs;
   @Inject private DeadLetterFigures deadLetters;
   @Inject private BusinessConcerns businessConcerns;
   @Inject private FailFastSwitch failFast;
@@ -73,7 +74,7 @@ class ConcernFinder {
     allConcerns.addAll(queues.concerns());
     deadLetters.queues().stream().map(ConcernFinder::deadLetterConcern).forEach(allConcerns::add);
     stuckRequestsConcern().ifPresent(allConcerns::add);
-    scheduler.failing().forEach((job, cause) -> allConcerns.add(jobConcern(job, cause)));
+    jobs.failing().forEach((job, cause) -> allConcerns.add(jobConcern(job, cause)));
     try {
       recoveries.list().stream()
           .filter(Recovery::isUnchecked)

@@ -3,6 +3,7 @@ package org.justonce.application.job;
 import jakarta.ejb.EJB;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
+import java.util.Map;
 import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.HealthCheckResponseBuilder;
@@ -25,6 +26,11 @@ public class JobReadiness implements HealthCheck {
         "justonce_jobs_failing",
         "Background jobs that keep failing on this node.",
         () -> scheduler.failing().size());
+  }
+
+  /** Returns the name of each job that keeps failing, with its cause. */
+  public Map<String, String> failing() {
+    return scheduler.failing();
   }
 
   @Override
