@@ -32,18 +32,22 @@ import org.justonce.setting.Setting;
 
 /**
  * Keeps slow callers from occupying all threads of the node. It interrupts each {@link Transfer}
- * whose deadline has passed, and those beyond the limit of slow callers.
+ * that has stalled. One that makes progress is interrupted only when slots are scarce: when the
+ * limit of slow callers is exceeded, or overdue transfers exceed their share of it.
  *
  * <p>A new request is never turned away here, because a webhook cannot be told from a slow caller
- * before its body has arrived. Instead, the tenant with the most slow callers loses one; anonymous
- * callers count as one tenant. It is taken from the address with the most, and is the one that is
- * nearest to its deadline.
+ * before its body has arrived. Instead, overdue transfers give way, and then the others. The tenant
+ * with the most loses one; anonymous callers count as one tenant. It is taken from the address with
+ * the most, and is the one that is nearest to its deadline.
  */
 @NodeSingleton
 class SlowCallers {
 
   /** A caller is slow once its request has waited this long for it in total. */
   private static final Duration SLOW_AFTER = Duration.ofMillis(250);
+
+  /** It is small enough that overdue transfers cannot hold all streams of the gateway. */
+  private static final double OVERDUE_SHARE = 0.25;
 
   private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);
   private static final Duration WARNING_INTERVAL = Duration.ofMinutes(1);
@@ -94,19 +98,29 @@ class SlowCallers {
       transfer
           .currentWait()
           .filter(wait -> wait.waitedNanos() >= SLOW_AFTER.toNanos())
-          .ifPresent(wait -> (wait.remainingNanos() < 0 ? toInterrupt : slow).add(wait));
+          .ifPresent(wait -> (wait.isStalled() ? toInterrupt : slow).add(wait));
     }
     slow.forEach(wait -> wait.transfer().slowAction().run());
-    while (slow.size() > 1 && placesOf(slow) > maxSlowCallers) {
+    List<Wait> overdue = new ArrayList<>(slow);
+    overdue.removeIf(wait -> wait.remainingNanos() >= 0);
+    while (exceedsLimit(slow) || overdue.size() > maxSlowCallers * OVERDUE_SHARE) {
+      List<Wait> candidates = overdue.isEmpty() ? slow : overdue;
       Wait slowest =
           Collections.min(
-              largestGroup(largestGroup(slow, Wait::tenant), Wait::address), BY_DEADLINE);
+              largestGroup(largestGroup(candidates, Wait::tenant), Wait::address), BY_DEADLINE);
+      if (overdue.isEmpty()) {
+        warnOfLimit(slowest);
+      }
+      overdue.remove(slowest);
       slow.remove(slowest);
       toInterrupt.add(slowest);
-      warnOfLimit(slowest);
     }
     slowCount = slow.size();
     return (int) toInterrupt.stream().filter(SlowCallers::interrupt).count();
+  }
+
+  private boolean exceedsLimit(List<Wait> slow) {
+    return slow.size() > 1 && placesOf(slow) > maxSlowCallers;
   }
 
   private static int placesOf(List<Wait> waits) {

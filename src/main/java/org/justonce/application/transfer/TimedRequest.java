@@ -50,7 +50,7 @@ final class TimedRequest extends HttpServletRequestWrapper {
   @Override
   public Collection<Part> getParts() throws IOException {
     List<Part> parts = new ArrayList<>();
-    long length = Math.min(Math.max(0, getContentLengthLong()), Integer.MAX_VALUE);
+    long length = Math.min(Math.max(1, getContentLengthLong()), Integer.MAX_VALUE);
     transfer.receive(
         length,
         () -> {

@@ -15,6 +15,9 @@ final class TimedResponse extends HttpServletResponseWrapper {
 
   private static final Log LOG = Log.of(TimedResponse.class);
 
+  /** A larger write is made in slices, so that the caller's progress shows. */
+  private static final int SLICE_BYTES = 64 << 10;
+
   private final Transfer transfer;
 
   /** The stream or the writer that the application has asked for; null if neither. */
@@ -141,7 +144,16 @@ final class TimedResponse extends HttpServletResponseWrapper {
 
     @Override
     public void write(byte[] bytes, int offset, int length) throws IOException {
-      send(length, () -> out.write(bytes, offset, length));
+      send(
+          length,
+          () -> {
+            int sent = 0;
+            for (; length - sent > SLICE_BYTES; sent += SLICE_BYTES) {
+              out.write(bytes, offset + sent, SLICE_BYTES);
+              transfer.recordProgress();
+            }
+            out.write(bytes, offset + sent, length - sent);
+          });
     }
 
     @Override

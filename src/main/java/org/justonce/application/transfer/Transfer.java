@@ -14,8 +14,9 @@ import org.justonce.platform.ProblemException;
  * SlowCallers} ends such a call from its own thread.
  *
  * <p>A transfer has a credit of time, at first the timeout. Waiting uses it up, and every 500 bytes
- * earn a second back, up to the timeout. So a transfer of any size may take as long as it needs,
- * unless it pauses for the whole timeout or stays below 500 bytes per second.
+ * earn a second back, up to the timeout. A transfer without credit is overdue, and is the first to
+ * give way when slots are scarce. Otherwise it may take as long as it needs, unless it stalls for
+ * the whole timeout.
  */
 public final class Transfer {
 
@@ -50,7 +51,8 @@ public final class Transfer {
    * @param places how many slow callers it counts as: one for each MiB of the response that it
    *     holds in memory
    * @param waitedNanos the sum of all its waits
-   * @param remainingNanos the time until its deadline; negative once that has passed
+   * @param remainingNanos the time until its deadline; negative once it is overdue
+   * @param isStalled whether it has made no progress for the whole timeout
    */
   record Wait(
       Transfer transfer,
@@ -58,7 +60,8 @@ public final class Transfer {
       String address,
       int places,
       long waitedNanos,
-      long remainingNanos) {}
+      long remainingNanos,
+      boolean isStalled) {}
 
   private final SlowCallers slowCallers;
   private final Connection connection;
@@ -73,6 +76,7 @@ public final class Transfer {
   private Direction waitingFor;
 
   private long waitStartNanos;
+  private long lastProgressNanos;
   private long expectedBytes;
   private long waitedNanos;
   private long creditNanos;
@@ -110,7 +114,8 @@ public final class Transfer {
   /**
    * Reads from the caller.
    *
-   * @param expectedBytes how much the call waits for; 0 if it returns whatever has arrived
+   * @param expectedBytes how much the call waits for; 0 if it returns whatever has arrived. Any
+   *     other call hides the caller's progress, so it never counts as stalled
    * @throws ProblemException 408 {@code request-timeout} if the node has stopped waiting
    */
   long receive(long expectedBytes, BlockingCall read) throws IOException {
@@ -147,6 +152,11 @@ public final class Transfer {
     await(Direction.SEND, bytes, write);
   }
 
+  /** Records that the current write has sent a part of its bytes. */
+  synchronized void recordProgress() {
+    lastProgressNanos = slowCallers.nanoTime();
+  }
+
   private long await(Direction direction, long bytes, BlockingCall call) throws IOException {
     if (!beginWait(direction, bytes)) {
       // The server may make a call within a call, as when it writes an error page.
@@ -173,6 +183,7 @@ public final class Transfer {
     waitingFor = direction;
     expectedBytes = bytes;
     waitStartNanos = slowCallers.nanoTime();
+    lastProgressNanos = waitStartNanos;
     slowCallers.add(this);
     return true;
   }
@@ -182,9 +193,8 @@ public final class Transfer {
     slowCallers.remove(this);
     waitingFor = null;
     waitedNanos += elapsedNanos;
-    creditNanos =
-        Math.min(
-            slowCallers.timeoutNanos(), creditNanos - elapsedNanos + movedBytes * NANOS_PER_BYTE);
+    creditNanos += movedBytes * NANOS_PER_BYTE - elapsedNanos;
+    creditNanos = Math.max(0, Math.min(slowCallers.timeoutNanos(), creditNanos));
     if (interrupted == Direction.RECEIVE && direction == Direction.RECEIVE) {
       // The rejection that follows gets its own time to be sent.
       waitedNanos = 0;
@@ -209,7 +219,10 @@ public final class Transfer {
     if (waitingFor == null || waitingFor == interrupted) {
       return Optional.empty();
     }
-    long elapsedNanos = slowCallers.nanoTime() - waitStartNanos;
+    long nowNanos = slowCallers.nanoTime();
+    long elapsedNanos = nowNanos - waitStartNanos;
+    long allowanceNanos = expectedBytes * NANOS_PER_BYTE;
+    boolean showsProgress = waitingFor == Direction.SEND || expectedBytes == 0;
     return Optional.of(
         new Wait(
             this,
@@ -219,7 +232,9 @@ public final class Transfer {
                 ? (int) (1 + Math.max(0, expectedBytes - 1) / BYTES_PER_PLACE)
                 : 1,
             waitedNanos + elapsedNanos,
-            creditNanos + expectedBytes * NANOS_PER_BYTE - elapsedNanos));
+            creditNanos + allowanceNanos - elapsedNanos,
+            showsProgress
+                && nowNanos - lastProgressNanos > slowCallers.timeoutNanos() + allowanceNanos));
   }
 
   synchronized Runnable slowAction() {
