@@ -16,7 +16,7 @@
     <feature>messagingServer-3.0</feature>
   </featureManager>
 
-  <httpEndpoint id="defaultHttpEndpoint" host="127.0.0.1" httpPort="${justonce.http.port}" httpsPort="-1"/>
+  <httpEndpoint id="defaultHttpEndpoint" host="127.0.0.1" httpPort="${justonce.http.port}" httpsPort="-1" useNettyTransport="false"/>
 
   <dataSource jndiName="jdbc/stock" type="javax.sql.ConnectionPoolDataSource">
     <jdbcDriver>
