@@ -9,7 +9,7 @@
   </featureManager>
 
   <httpEndpoint id="defaultHttpEndpoint" onError="FAIL" host="${justonce.http.host}" httpPort="-1" httpsPort="${justonce.http.port}" headersRef="answers"
-                protocolVersion="${justonce.http.version}"/>
+                protocolVersion="${justonce.http.version}" useNettyTransport="false"/>
 
   <!-- a certificate that is renewed in its place is taken up without a restart -->
   <keyStore id="defaultKeyStore" location="${justonce.http.keystore}" type="PKCS12" password="${justonce.http.keystore.password}"

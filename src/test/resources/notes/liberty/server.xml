@@ -12,7 +12,7 @@
     <feature>mpConfig-3.1</feature>
   </featureManager>
 
-  <httpEndpoint id="defaultHttpEndpoint" host="127.0.0.1" httpPort="${justonce.http.port}" httpsPort="-1"/>
+  <httpEndpoint id="defaultHttpEndpoint" host="127.0.0.1" httpPort="${justonce.http.port}" httpsPort="-1" useNettyTransport="false"/>
   <webApplication location="notes.war"/>
 
   <jdbcDriver id="postgresql">

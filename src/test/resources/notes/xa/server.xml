@@ -13,7 +13,7 @@
     <feature>messagingClient-3.0</feature>
   </featureManager>
 
-  <httpEndpoint id="defaultHttpEndpoint" host="127.0.0.1" httpPort="${justonce.http.port}" httpsPort="-1"/>
+  <httpEndpoint id="defaultHttpEndpoint" host="127.0.0.1" httpPort="${justonce.http.port}" httpsPort="-1" useNettyTransport="false"/>
   <webApplication location="notes.war"/>
 
   <messagingEngine>

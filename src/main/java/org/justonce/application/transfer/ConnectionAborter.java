@@ -11,6 +11,7 @@ import java.nio.channels.SocketChannel;
 /**
  * Aborts connections through server internals, since the Servlet API cannot. After an exception the
  * servers end a response normally, so the caller would take a truncated body for a complete one.
+ * {@link TransportCheck} names all that it uses of Open Liberty.
  */
 public final class ConnectionAborter {
 
@@ -139,7 +140,7 @@ public final class ConnectionAborter {
     return (Socket) invokeChain(tcp, "getSocketIOChannel", "getSocket");
   }
 
-  private static Object fieldOf(Object object, String name) throws ReflectiveOperationException {
+  static Object fieldOf(Object object, String name) throws ReflectiveOperationException {
     Field field = object.getClass().getDeclaredField(name);
     field.setAccessible(true);
     return field.get(object);
@@ -149,8 +150,7 @@ public final class ConnectionAborter {
     return object.getClass().getSimpleName().equals(type);
   }
 
-  private static Object invokeChain(Object target, String... methods)
-      throws ReflectiveOperationException {
+  static Object invokeChain(Object target, String... methods) throws ReflectiveOperationException {
     Object result = target;
     for (String name : methods) {
       Method method = result.getClass().getMethod(name);
