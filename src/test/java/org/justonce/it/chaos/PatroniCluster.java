@@ -6,20 +6,16 @@ import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonReader;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.URLConnection;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.justonce.it.rig.Manual;
 import org.justonce.it.rig.Ports;
 import org.justonce.it.rig.PostgresDatabase;
 import org.justonce.it.rig.ProcessEnd;
@@ -182,23 +178,7 @@ final class PatroniCluster implements AutoCloseable {
   void runDocumented(String page, String command, Map<String, String> variables, String stdin) {
     Map<String, String> environment = new HashMap<>(variables);
     environment.put("PATRONICTL_CONFIG_FILE", members.get(0).configuration().toString());
-    account.run(findShellBlock(page, command), environment, stdin);
-  }
-
-  static String findShellBlock(String page, String command) {
-    try {
-      Matcher blocks =
-          Pattern.compile("(?ms)^ *```sh\n(.*?)^ *```$")
-              .matcher(Files.readString(Path.of("src/docs", page)));
-      return blocks
-          .results()
-          .map(block -> block.group(1))
-          .filter(block -> block.contains(command))
-          .findFirst()
-          .orElseThrow();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    account.run(Manual.block(page, command), environment, stdin);
   }
 
   @Override

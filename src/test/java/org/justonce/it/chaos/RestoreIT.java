@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.AppServer;
+import org.justonce.it.rig.Manual;
 import org.justonce.it.rig.MessagePartner;
 import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.PostgresDatabase;
@@ -146,15 +147,28 @@ class RestoreIT {
   }
 
   private static void restore(PatroniCluster cluster) {
+    assertARunningMemberKeepsItsData(cluster, cluster.members().get(0));
     for (int i = cluster.members().size() - 1; i >= 0; i--) {
       cluster.members().get(i).stop();
     }
     cluster.runDocumented(MANUAL_PAGE, "patronictl remove", Map.of(), "justonce\nYes I am aware\n");
     cluster
         .members()
-        .forEach(member -> cluster.runDocumented(MANUAL_PAGE, "mv ", pgDataOf(member), ""));
+        .forEach(
+            member -> cluster.runDocumented(MANUAL_PAGE, "mv \"$PGDATA", pgDataOf(member), ""));
     cluster.runDocumented(MANUAL_PAGE, "cp -a", pgDataOf(cluster.members().get(0)), "");
     cluster.startMembers();
+  }
+
+  private static void assertARunningMemberKeepsItsData(
+      PatroniCluster cluster, PatroniMember member) {
+    for (String command : List.of("mv \"$PGDATA", "cp -a")) {
+      cluster.run(
+          "export PGDATA=%s; if (%s); then exit 1; fi"
+              .formatted(member.dataFolder(), Manual.block(MANUAL_PAGE, command)));
+    }
+    assertThat(member.dataFolder().resolve("postmaster.pid")).exists();
+    assertThat(member.dataFolder().resolve("database")).doesNotExist();
   }
 
   private static Map<String, String> pgDataOf(PatroniMember member) {

@@ -20,6 +20,7 @@ import org.justonce.it.rig.Api;
 import org.justonce.it.rig.ApiKeys;
 import org.justonce.it.rig.AppServer;
 import org.justonce.it.rig.ConsolePages;
+import org.justonce.it.rig.Manual;
 import org.justonce.it.rig.Metrics;
 import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.PayLaterOrders;
@@ -169,7 +170,7 @@ class StagingCopyIT {
         Map.of("PRODUCTION", server + production.name(), "STAGING", server + staging.name());
     try (PatroniAccount shell = new PatroniAccount("staging")) {
       for (String command : List.of("pg_dump", "UPDATE api_key", "cat > staging.env")) {
-        shell.run(PatroniCluster.findShellBlock("run/staging.md", command), variables, "");
+        shell.run(Manual.block("run/staging.md", command), variables, "");
       }
       try (Reader file = Files.newBufferedReader(shell.folder().resolve("staging.env"))) {
         Properties settings = new Properties();

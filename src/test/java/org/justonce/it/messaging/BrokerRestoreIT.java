@@ -2,136 +2,112 @@ package org.justonce.it.messaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.justonce.it.rig.PaymentQueue.RESULTS;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.it.rig.BrokerPair;
-import org.justonce.it.rig.BrokerProcess;
-import org.justonce.it.rig.BrokerWatch;
+import org.justonce.it.rig.Machine;
 import org.justonce.it.rig.Manual;
-import org.justonce.it.rig.PaymentQueue;
-import org.justonce.it.rig.Ports;
 import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.ZooKeeper;
 
-/**
- * Runs the manual's commands that set up, back up and restore a replicated pair of Artemis brokers.
- */
+/** Runs the manual's commands that set up, back up and restore a pair of Artemis brokers. */
 @Tag("proof")
 @Tag("not-per-server")
 class BrokerRestoreIT {
 
-  private final int primaryPort = Ports.free();
-  private final int backupPort = Ports.free();
-  private final Map<String, Path> brokerFolders = new HashMap<>();
+  private static final String PAGE = "run/broker.md";
+  private static final String UNIT = "justonce-broker";
 
-  @TempDir private Path archiveFolder;
-
-  @Test
-  void bothBrokersHaveTheRestoredMessagesAndNoLaterOnes() throws Exception {
-    List<String> scripts = Manual.commands("run/broker.md", "## Backup and restore of a pair");
-    try (ZooKeeper quorum = new ZooKeeper()) {
-      createBroker("mq1", "replication-primary", quorum, primaryPort, backupPort);
-      createBroker("mq2", "replication-backup", quorum, backupPort, primaryPort);
-      awaitReplica(0);
-      send("before the backup", 1);
-      runUntilInSync(scripts.get(0));
-      send("after the backup", 2);
-      assertThat(messageCountAt(primaryPort)).isEqualTo(3);
-
-      runUntilInSync(scripts.get(1));
-
-      assertThat(messageCountAt(primaryPort)).isOne();
-      process("mq1").orElseThrow().destroyForcibly();
-      assertThat(messageCountAt(backupPort)).isOne();
-    } finally {
-      for (String host : brokerFolders.keySet()) {
-        process(host).ifPresent(ProcessHandle::destroyForcibly);
+  @ParameterizedTest
+  @ValueSource(strings = {"replication", "shared-store"})
+  void bothBrokersHaveTheRestoredMessagesAndThoseConfirmedAfterTheRestore(String policy)
+      throws IOException {
+    List<String> blocks = Manual.commands(PAGE, "## Backup and restore of a pair");
+    assertThat(blocks).hasSize(5);
+    String stop = blocks.get(0);
+    String backUp = blocks.get(1);
+    String restore = blocks.get(2);
+    String clearReplica = blocks.get(3);
+    String start = blocks.get(4);
+    try (ZooKeeper quorum = new ZooKeeper();
+        Machine mq1 = new Machine();
+        Machine mq2 = new Machine()) {
+      install(mq1, policy + "-primary", quorum, mq2);
+      install(mq2, policy + "-backup", quorum, mq1);
+      mq1.replace("mq1:61616", "127.0.0.1:" + mq1.brokerPort());
+      mq1.replace("mq2:61616", "127.0.0.1:" + mq2.brokerPort());
+      if (policy.equals("shared-store")) {
+        Path data = mq2.path("opt/justonce/broker/data");
+        Files.delete(data);
+        Files.createSymbolicLink(data, mq1.path("opt/justonce/broker/data"));
       }
+      mq1.enable(UNIT);
+      mq1.sendMessages(RESULTS, 1);
+      startBackupBroker(mq2, start);
+
+      mq2.run(stop);
+      mq1.run(stop + backUp);
+      mq1.awaitBroker();
+      startBackupBroker(mq2, start);
+      mq1.sendMessages(RESULTS, 10);
+      assertThat(mq1.messageCount(RESULTS)).isEqualTo(11);
+
+      // An operator who forgets to stop mq2 loses nothing.
+      mq1.crash(UNIT);
+      mq2.awaitBroker();
+      assertThat(mq1.paste(restore).output()).contains("NOT STOPPED");
+      mq2.paste(clearReplica);
+      assertThat(mq2.path("opt/justonce/broker/data/journal")).isNotEmptyDirectory();
+      assertThat(mq2.messageCount(RESULTS)).isEqualTo(11);
+
+      mq2.run(stop);
+      mq1.run(stop + restore);
+      mq2.run(clearReplica);
+      assertThat(mq1.messageCount(RESULTS)).isOne();
+      startBackupBroker(mq2, start);
+
+      mq1.sendMessages(RESULTS, 2);
+      mq1.crash(UNIT);
+      assertThat(mq2.messageCount(RESULTS)).isEqualTo(3);
     }
   }
 
-  private void createBroker(String host, String policy, ZooKeeper quorum, int port, int peerPort)
+  private static void install(Machine machine, String policy, ZooKeeper quorum, Machine other)
       throws IOException {
-    Path broker = BrokerProcess.createDistribution(List.of("-Djustonce.broker.port=" + port));
-    brokerFolders.put(host, broker);
-    Manual.run(
-        Manual.commands("run/broker.md", "### Set up the pair").get(1),
-        Path.of("."),
-        Map.of(
-            "BROKER",
-            broker.toString(),
-            "POLICY",
-            policy,
-            "SELF",
-            "127.0.0.1:" + port,
-            "OTHER",
-            "127.0.0.1:" + peerPort,
-            "TLS",
-            "sslEnabled=false",
-            "ZOOKEEPER",
-            quorum.address(),
-            "PAIR_PASSWORD",
-            ServerSetup.BROKER_PASSWORD));
+    machine.createBroker();
+    machine.set("POLICY", policy);
+    machine.set("SELF", "127.0.0.1:" + machine.brokerPort());
+    machine.set("OTHER", "127.0.0.1:" + other.brokerPort());
+    machine.set("TLS", "sslEnabled=false");
+    machine.set("ZOOKEEPER", quorum.address());
+    machine.set("PAIR_PASSWORD", ServerSetup.BROKER_PASSWORD);
+    machine.runIn(Machine.PROJECT, Manual.block(PAGE, "-Dpair.self"));
+    machine.installUnits();
   }
 
-  private void runUntilInSync(String script) throws IOException {
-    long before = replicaReadyLogCount();
-    Map<String, String> variables = new HashMap<>();
-    brokerFolders.forEach((host, folder) -> variables.put(host, folder.toString()));
-    Manual.run(script.replaceAll("# on (mq.)", "BROKER=\\$$1"), archiveFolder, variables);
-    awaitReplica(before);
-  }
-
-  private void awaitReplica(long readyLinesBefore) {
-    await("replication")
+  private static void startBackupBroker(Machine mq2, String commands) throws IOException {
+    long before = readyLogCount(mq2);
+    mq2.run(commands);
+    await("a backup that can take over")
         .atMost(Duration.ofMinutes(3))
-        .until(() -> replicaReadyLogCount() > readyLinesBefore);
+        .until(() -> readyLogCount(mq2) > before);
   }
 
-  private long replicaReadyLogCount() throws IOException {
-    Path log = brokerFolders.get("mq2").resolve("log/artemis.log");
+  private static long readyLogCount(Machine mq2) throws IOException {
+    Path log = mq2.path("opt/justonce/broker/log/artemis.log");
     return Files.exists(log)
         ? Files.readString(log)
             .lines()
             .filter(line -> line.contains(BrokerPair.BACKUP_READY_LOG_CODE))
             .count()
         : 0;
-  }
-
-  private Optional<ProcessHandle> process(String host) throws IOException {
-    Path pidFile = brokerFolders.get(host).resolve("data/artemis.pid");
-    return Files.exists(pidFile)
-        ? ProcessHandle.of(Long.parseLong(Files.readString(pidFile).strip()))
-        : Optional.empty();
-  }
-
-  private void send(String text, int times) {
-    try (PaymentQueue queue = PaymentQueue.at(awaitActive(primaryPort))) {
-      for (int i = 0; i < times; i++) {
-        queue.send(text + i, text);
-      }
-    }
-  }
-
-  private static long messageCountAt(int port) {
-    try (BrokerWatch broker = BrokerWatch.at(awaitActive(port))) {
-      return broker.messages(PaymentQueue.RESULTS);
-    }
-  }
-
-  private static String awaitActive(int port) {
-    String url = "tcp://127.0.0.1:" + port;
-    BrokerPair.awaitActive(url);
-    return url;
   }
 }

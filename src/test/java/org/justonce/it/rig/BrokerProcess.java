@@ -8,7 +8,6 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -187,19 +186,6 @@ public final class BrokerProcess implements AutoCloseable {
         .environment()
         .put("JAVA_ARGS", String.join(" ", jvmOptions) + " -Djustonce.broker.port=" + port);
     return new BrokerProcess(port, folder, command, "AMQ221007", "", Optional.empty()).launch();
-  }
-
-  /** Creates a broker of the distribution without starting it, and returns its folder. */
-  public static Path createDistribution(List<String> jvmOptions) throws IOException {
-    Path folder = newFolder();
-    Path instance = folder.resolve("instance");
-    create(folder, instance);
-    Files.writeString(
-        instance.resolve("etc/artemis.profile"),
-        "\nJAVA_ARGS=\"%s %s\"\n"
-            .formatted(String.join(" ", FAST_JVM_OPTIONS), String.join(" ", jvmOptions)),
-        StandardOpenOption.APPEND);
-    return instance;
   }
 
   private static void create(Path folder, Path instance) {

@@ -49,6 +49,17 @@ public final class Manual {
         .toList();
   }
 
+  /** Returns the page's first {@code sh} block that contains the text. */
+  public static String block(String page, String text) {
+    return SHELL_BLOCK
+        .matcher(UncheckedIo.get(() -> Files.readString(page(page))))
+        .results()
+        .map(block -> block.group(1))
+        .filter(block -> block.contains(text))
+        .findFirst()
+        .orElseThrow(() -> new AssertionError(page + " has no block with " + text));
+  }
+
   /** Runs a script in Bash, asserts that each command succeeds, and returns the output. */
   public static String run(String script, Path folder, Map<String, String> variables)
       throws IOException {

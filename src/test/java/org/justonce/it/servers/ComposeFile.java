@@ -12,9 +12,21 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.justonce.it.rig.BuildOutput;
 
 /** Reads {@code compose.yaml} with the passwords of {@code .env}, as far as the example needs. */
-final class ComposeFile {
+public final class ComposeFile {
+
+  /** Does what the documentation of the image {@code apache/artemis} says of its entry point. */
+  private static final String ARTEMIS_ENTRY_POINT =
+      """
+      if [ ! -e etc/broker.xml ]; then
+        "$DISTRIBUTION/bin/artemis" create --silent --require-login --no-web $EXTRA_ARGS \
+          --user "$ARTEMIS_USER" --password "$ARTEMIS_PASSWORD" .
+        cp etc-override/* etc
+      fi
+      exec bin/artemis "$@"
+      """;
 
   private static final Pattern REQUIRED_VARIABLE = Pattern.compile("\\$\\{(\\w+):\\?}");
 
@@ -22,7 +34,7 @@ final class ComposeFile {
   private final Path folder;
   private final JsonNode root;
 
-  ComposeFile(Path folder) throws IOException {
+  public ComposeFile(Path folder) throws IOException {
     this.folder = folder;
     passwords = readVariables(".env");
     String text =
@@ -49,7 +61,7 @@ final class ComposeFile {
     return values;
   }
 
-  Map<String, String> environment(String service) throws IOException {
+  public Map<String, String> environment(String service) throws IOException {
     Map<String, String> variables = new HashMap<>();
     for (String file : list(service + "/env_file")) {
       variables.putAll(readVariables(file));
@@ -57,6 +69,25 @@ final class ComposeFile {
     for (var variable : root.at("/services/" + service + "/environment").properties()) {
       variables.put(variable.getKey(), variable.getValue().asText());
     }
+    return variables;
+  }
+
+  /** Fills a folder that stands for the broker's container, and returns the command to run. */
+  public List<String> prepareBroker(Path container) throws IOException {
+    mountFiles("artemis", container);
+    Path entryPoint = Files.writeString(container.resolve("run.sh"), ARTEMIS_ENTRY_POINT);
+    return list("artemis/entrypoint").stream()
+        .map(word -> word.replace("/docker-run.sh", "bash -e " + entryPoint))
+        .toList();
+  }
+
+  /** The broker's variables, with which it listens on this port of loopback. */
+  public Map<String, String> brokerEnvironment(int port) throws IOException {
+    Map<String, String> variables = environment("artemis");
+    variables.replaceAll((name, value) -> value.replace("0.0.0.0", "127.0.0.1"));
+    variables.put("DISTRIBUTION", BuildOutput.artemisHome().toString());
+    variables.put("JAVA_HOME", System.getProperty("java.home"));
+    variables.put("JAVA_ARGS", "-XX:TieredStopAtLevel=1 -Djustonce.broker.port=" + port);
     return variables;
   }
 

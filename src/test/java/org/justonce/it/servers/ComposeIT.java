@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.AppServer;
-import org.justonce.it.rig.BuildOutput;
 import org.justonce.it.rig.JdbcRows;
 import org.justonce.it.rig.Manual;
 import org.justonce.it.rig.OwnServers;
@@ -36,17 +35,6 @@ import org.justonce.it.rig.UncheckedIo;
 @Tag("not-per-server")
 @Tag("proof")
 class ComposeIT {
-
-  /** Does what the documentation of the image {@code apache/artemis} says of its entry point. */
-  private static final String ARTEMIS_ENTRY_POINT =
-      """
-      if [ ! -e etc/broker.xml ]; then
-        "$DISTRIBUTION/bin/artemis" create --silent --require-login --no-web $EXTRA_ARGS \
-          --user "$ARTEMIS_USER" --password "$ARTEMIS_PASSWORD" .
-        cp etc-override/* etc
-      fi
-      exec bin/artemis "$@"
-      """;
 
   private final Map<String, Integer> ports =
       new HashMap<>(
@@ -121,25 +109,13 @@ class ComposeIT {
 
   private Process startBroker(ComposeFile compose) throws IOException {
     Path container = folder.resolve("artemis");
-    compose.mountFiles("artemis", container);
-    Path entryPoint = Files.writeString(container.resolve("run.sh"), ARTEMIS_ENTRY_POINT);
     Path log = container.resolve("output.log");
     ProcessBuilder command =
-        new ProcessBuilder(
-                compose.list("artemis/entrypoint").stream()
-                    .map(word -> word.replace("/docker-run.sh", "bash -e " + entryPoint))
-                    .toList())
+        new ProcessBuilder(compose.prepareBroker(container))
             .directory(container.resolve("var/lib/artemis-instance").toFile())
             .redirectErrorStream(true)
             .redirectOutput(log.toFile());
-    Map<String, String> variables = command.environment();
-    compose
-        .environment("artemis")
-        .forEach((name, value) -> variables.put(name, value.replace("0.0.0.0", "127.0.0.1")));
-    variables.put("DISTRIBUTION", BuildOutput.artemisHome().toString());
-    variables.put("JAVA_HOME", System.getProperty("java.home"));
-    variables.put(
-        "JAVA_ARGS", "-XX:TieredStopAtLevel=1 -Djustonce.broker.port=" + ports.get("artemis"));
+    command.environment().putAll(compose.brokerEnvironment(ports.get("artemis")));
     Process broker = command.start();
     await("a healthy broker")
         .atMost(AppServer.START)
