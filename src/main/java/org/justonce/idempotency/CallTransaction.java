@@ -200,7 +200,10 @@ class CallTransaction {
   /** As if the operation itself had met the failure; but a lost database has lost the key, too. */
   private ProblemException operationFailed(PersistenceException cause) {
     if (database.isNoFaultOfTheWork(cause) || database.mayBeOfOneTable(cause)) {
-      return new ProblemException(CommonProblem.STORE_UNAVAILABLE, "The database did not answer.");
+      LOG.warn("Cannot write an operation", cause);
+      return new ProblemException(
+          CommonProblem.STORE_UNAVAILABLE,
+          "The database did not save the request. The server's log names the cause.");
     }
     return switch (database.classify(cause)) {
       case BUSY -> new ProblemException(CommonProblem.BUSY, "Could not get a lock in time.");

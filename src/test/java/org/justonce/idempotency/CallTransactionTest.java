@@ -8,13 +8,17 @@ import jakarta.transaction.UserTransaction;
 import java.lang.reflect.Field;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.platform.CommonProblem;
 import org.justonce.platform.Database;
+import org.justonce.platform.LoggedLines;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.Proxies;
 
-/** Tests what a caller is told when the claim of its key gets no database connection. */
+/** Tests what a caller is told when the database fails during its request. */
 class CallTransactionTest {
 
   private final CallTransaction transaction = new CallTransaction();
@@ -50,5 +54,32 @@ class CallTransactionTest {
             ProblemException.class,
             rejection ->
                 assertThat(rejection.problem().type()).isEqualTo(IdempotencyProblem.OVERLOADED));
+  }
+
+  @Test
+  void aStatementThatTheDatabaseRejectsIsLoggedWithItsCause() throws ReflectiveOperationException {
+    SQLException cause = new SQLException("it does not have a replica identity", "55000");
+    inject("database", new Database());
+    inject(
+        "store",
+        Proxies.of(
+            IdempotencyStore.class,
+            (proxy, method, arguments) -> {
+              throw new OperationNotWrittenException(new PersistenceException(cause));
+            }));
+    KeyClaim claim = KeyClaim.of(new RecordId("acme", "key"), null, null, Duration.ofDays(1));
+    StoredAnswer response = new StoredAnswer(201, List.of(), new byte[0]);
+
+    try (LoggedLines log = new LoggedLines(CallTransaction.class)) {
+      assertThatThrownBy(() -> transaction.complete(claim, response, false))
+          .isInstanceOfSatisfying(
+              ProblemException.class,
+              rejection ->
+                  assertThat(rejection.problem().type())
+                      .isEqualTo(CommonProblem.STORE_UNAVAILABLE));
+      assertThat(log.records())
+          .singleElement()
+          .satisfies(line -> assertThat(line.getThrown()).hasRootCauseMessage(cause.getMessage()));
+    }
   }
 }
