@@ -8,6 +8,7 @@ import jakarta.transaction.Status;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.lang.reflect.Method;
 import java.util.Optional;
+import org.justonce.library.BeanCallTracker.OperationContext;
 import org.justonce.platform.LayersUnit;
 
 /** Keeps the {@link BeanCallTracker} of each idempotent request in its JTA transaction. */

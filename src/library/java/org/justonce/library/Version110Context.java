@@ -6,6 +6,7 @@ import jakarta.persistence.FlushModeType;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Optional;
+import org.justonce.library.BeanCallTracker.OperationContext;
 import org.justonce.library.ContextPerBean.Mode;
 
 /**

@@ -70,7 +70,7 @@ class TransportCheck {
         .getReturnType()
         .getMethod("getDeviceLink");
     Class<?> stream = server.load(HTTP, HTTP_2_STREAM);
-    stream.getDeclaredField("muxLink");
+    stream.getDeclaredField("muxLink").setAccessible(true);
     stream.getMethod(
         "close", stream.getMethod("getVirtualConnection").getReturnType(), Exception.class);
     server
