@@ -33,7 +33,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Stream;
 import org.justonce.idempotency.Idempotent;
-import org.justonce.library.BoundaryInterceptor.RequiresTransaction;
 import org.justonce.platform.Guest;
 
 /**
