@@ -66,12 +66,19 @@ class InstallationBackupIT {
       machine.awaitServer(SERVER);
       addProduct("before");
       addWaitingMessages(1);
+      rows.run("REVOKE TEMPORARY ON DATABASE justonce FROM PUBLIC");
 
       run("data > broker.tar.gz", "> settings.tar.gz", "pg_dump --format=custom justonce");
       addProduct("after");
       addWaitingMessages(2);
       machine.run("rm -r /opt/justonce/{justonce.env,broker/etc}");
-      run("< settings.tar.gz", "systemctl stop justonce &&", "-xz < broker.tar.gz", "dropdb");
+      run("< settings.tar.gz", "systemctl stop justonce &&", "-xz < broker.tar.gz", "RENAME TO");
+      assertThat(rows.run("SELECT 1 WHERE has_database_privilege('public', 'justonce', 'TEMP')"))
+          .as("the database's grants are restored")
+          .isEmpty();
+      assertThat(rows.run("SELECT 1 FROM pg_database WHERE datname ~ '^justonce_\\d+$'"))
+          .as("the replaced database is kept")
+          .hasSize(1);
       rows.run(announcement());
       machine.enable(SERVER);
       machine.awaitServer(SERVER);
