@@ -1,11 +1,13 @@
 package org.justonce.console;
 
 import jakarta.enterprise.context.RequestScoped;
+import jakarta.enterprise.inject.Any;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
 import org.justonce.application.NodeName;
 import org.justonce.application.Version;
+import org.justonce.application.job.JobReadiness;
 import org.justonce.console.page.Chart;
 import org.justonce.idempotency.IdempotencyRecords;
 import org.justonce.idempotency.RunningKey;
@@ -20,12 +22,22 @@ public class NodePage {
   @Inject private Outcomes requestOutcomes;
   @Inject private IdempotencyRecords idempotencyRecords;
   @Inject private NodeName nodeName;
+  @Inject @Any private JobReadiness jobs;
 
   private List<Chart> charts;
 
   /** Returns the count of each request outcome, such as a replay, that has occurred. */
   public List<Outcomes.Count> getOutcomes() {
     return requestOutcomes.counts().stream().filter(outcome -> outcome.count() > 0).toList();
+  }
+
+  /** A background job that keeps failing, with the cause of its last failure. */
+  public record FailingJob(String name, String cause) {}
+
+  public List<FailingJob> getFailingJobs() {
+    return jobs.failing().entrySet().stream()
+        .map(job -> new FailingJob(job.getKey(), job.getValue()))
+        .toList();
   }
 
   public List<RunningKey> getRunningRequests() {

@@ -191,7 +191,9 @@ public class PeriodicWork {
           return;
         }
         if (failedRuns >= FAILED_RUNS_TO_REPORT || (isRare && !Log.isOutage(e))) {
-          failingWork.put(name, Log.line(OutageSigns.describe(e)));
+          // A job throws this type with a sentence for the operator.
+          String cause = OutageSigns.describe(e).replace("java.lang.IllegalStateException: ", "");
+          failingWork.put(name, Log.line(cause));
         }
         if (!isLoggedAsOutage(e, beganAt) && SqlFailures.recordIfNew(e, failures)) {
           LOG.warnEach(name + " failed; retrying", e);

@@ -216,6 +216,19 @@ class PeriodicWorkTest {
   }
 
   @Test
+  void aJobsOwnSentenceIsReportedWithoutTheExceptionsName() {
+    work.every(
+        SHORT,
+        "rights",
+        () -> {
+          throw new IllegalStateException("The user lacks a right");
+        });
+
+    await().until(() -> !work.failing().isEmpty());
+    assertThat(work.failing()).containsEntry("rights", "The user lacks a right");
+  }
+
+  @Test
   void aDatabaseThatTakesNoConnectionsIsAnOutage() {
     work.every(
         SHORT,

@@ -93,7 +93,9 @@ record SchemaCheck(Catalog catalog, CheckReport report) {
       return "the pending migrations add the replica identities";
     }
     throw new IllegalStateException(
-        problem + ". Have their owner run ALTER TABLE ... REPLICA IDENTITY FULL for each");
+        Stream.of(unchangeable.split(", "))
+            .map("ALTER TABLE %s REPLICA IDENTITY FULL;"::formatted)
+            .collect(Collectors.joining(" ", problem + ". Have their owner run: ", "")));
   }
 
   static List<MigrationScript> scripts(Flyway flyway, MigrationInfo[] migrations) {

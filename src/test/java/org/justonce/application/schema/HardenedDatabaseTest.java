@@ -166,8 +166,8 @@ class HardenedDatabaseTest {
           REVOKE USAGE ON LANGUAGE plpgsql FROM PUBLIC       | GRANT USAGE ON LANGUAGE plpgsql TO justonce;
           REVOKE UPDATE ON reserved_units FROM justonce      | ON reserved_units TO justonce;
           CREATE TABLE development_data_history (id int)     | GRANT SELECT ON development_data_history TO justonce;
-          ALTER TABLE journal_head REPLICA IDENTITY DEFAULT  | so updates fail: journal_head.
-          ALTER TABLE outbox REPLICA IDENTITY NOTHING        | so updates fail: outbox.
+          ALTER TABLE journal_head REPLICA IDENTITY DEFAULT  | fail: journal_head. Have their owner run: ALTER TABLE journal_head REPLICA IDENTITY FULL;
+          ALTER TABLE outbox REPLICA IDENTITY NOTHING        | fail: outbox. Have their owner run: ALTER TABLE outbox REPLICA IDENTITY FULL;
           """)
   void theCheckNamesWhatANodeLacks(String change, String text, @Migrated DataSource migrated) {
     HardenedDatabase database = HardenedDatabase.withTheManualsGrants(migrated);

@@ -152,7 +152,9 @@ class HardenedUpgradeIT {
       assertThat(server.readiness()).contains("\"degraded\":true").contains(causes);
       assertThat(List.of("ready", "live", "started"))
           .allMatch(probe -> server.status("/health/" + probe) == 200);
-      assertThat(ConsolePages.of(site, Api.OPERATOR).read("index.xhtml")).contains(causes);
+      for (String page : List.of("index.xhtml", "node.xhtml")) {
+        assertThat(ConsolePages.of(site, Api.OPERATOR).read(page)).contains(causes);
+      }
       assertThat(Metrics.of(site).value("justonce_journal_day_ahead")).isOne();
       assertThat(server.log()).contains(causes).doesNotContain("database is unavailable");
 
