@@ -131,7 +131,7 @@ class HardenedUpgradeIT {
         INSERT INTO journal_day VALUES (current_date + 30, 1, now() + interval '30 days');
         ALTER TABLE journal_head REPLICA IDENTITY DEFAULT;
         ALTER TABLE heartbeat REPLICA IDENTITY DEFAULT;
-        REVOKE DELETE ON order_note FROM justonce""");
+        REVOKE UPDATE ON order_note FROM justonce""");
     ServerSetup setup = ServerSetup.postgres("hardened-faults", TestArchive.product(), database);
     try (AppServer server = bed.start(new UpgradeStubs(bed).addTo(setup))) {
       Site site = new Site(server, database.rows());
@@ -141,9 +141,10 @@ class HardenedUpgradeIT {
           .isEqualTo("503 journal-not-ready");
       await()
           .atMost(SEVERAL_RUNS)
-          .until(() -> Metrics.of(site).value("justonce_jobs_failing") == 4);
+          .until(() -> Metrics.of(site).value("justonce_jobs_failing") == 5);
       String[] causes = {
         "Posting of the journal",
+        "Catch-up of the journal",
         "Heartbeat in the database",
         "does not have a replica identity",
         "DELETE ON order_note TO justonce",
@@ -162,7 +163,7 @@ class HardenedUpgradeIT {
           """
           ALTER TABLE journal_head REPLICA IDENTITY FULL;
           ALTER TABLE heartbeat REPLICA IDENTITY FULL;
-          GRANT DELETE ON order_note TO justonce""");
+          GRANT UPDATE ON order_note TO justonce""");
       assertThat(entriesOf(server, order)).containsExactly("PAYMENT 1290");
       owner.run(
           HardenedDatabase.sqlOfTheManual("run/alerts.md", "## The journal's open day lies ahead"));

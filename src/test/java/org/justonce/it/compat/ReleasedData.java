@@ -70,7 +70,7 @@ record ReleasedData(Path snapshotFolder, Path folder, StoredDatabase database) {
   static ReleasedData onPostgres(String release, PostgresDatabase database) {
     return new ReleasedData(
         RELEASES.resolve(release).resolve("postgres"),
-        createDataFolder(release, "postgres"),
+        createDataFolder(release, database.name()),
         new StoredPostgres(database));
   }
 
