@@ -131,7 +131,7 @@ class HardenedUpgradeIT {
         INSERT INTO journal_day VALUES (current_date + 30, 1, now() + interval '30 days');
         ALTER TABLE journal_head REPLICA IDENTITY DEFAULT;
         ALTER TABLE heartbeat REPLICA IDENTITY DEFAULT;
-        REVOKE UPDATE ON order_note FROM justonce""");
+        REVOKE INSERT ON order_note FROM justonce""");
     ServerSetup setup = ServerSetup.postgres("hardened-faults", TestArchive.product(), database);
     try (AppServer server = bed.start(new UpgradeStubs(bed).addTo(setup))) {
       Site site = new Site(server, database.rows());
@@ -163,7 +163,7 @@ class HardenedUpgradeIT {
           """
           ALTER TABLE journal_head REPLICA IDENTITY FULL;
           ALTER TABLE heartbeat REPLICA IDENTITY FULL;
-          GRANT UPDATE ON order_note TO justonce""");
+          GRANT INSERT ON order_note TO justonce""");
       assertThat(entriesOf(server, order)).containsExactly("PAYMENT 1290");
       owner.run(
           HardenedDatabase.sqlOfTheManual("run/alerts.md", "## The journal's open day lies ahead"));
