@@ -2,20 +2,15 @@ package org.justonce.order.money;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.justonce.application.BusinessTime;
-import org.justonce.application.TenantScope;
-import org.justonce.it.rig.HardenedDatabase;
 import org.justonce.order.journal.JournalCursor;
 import org.justonce.order.journal.JournalEntry;
 import org.justonce.order.journal.JournalPosting;
-import org.justonce.order.journal.JournalSelection;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredInstant;
 
@@ -33,13 +28,6 @@ class JournalFaultsTest extends JournalFixture {
     return shop.services.transactions.proxyOf(JournalPosting.class, posting);
   }
 
-  private List<JournalEntry> after(JournalCursor cursor) {
-    JournalSelection selection =
-        JournalSelection.read(
-            name -> name.equals("after") ? cursor.encode() : null, TenantScope.ALL);
-    return shop.services.journal.page(shop.services.journal.range(selection), 100);
-  }
-
   @Test
   void whileThePostingFailsOnlyFinalDaysAreRead() {
     transfer("first", invoice(100), 100);
@@ -52,7 +40,7 @@ class JournalFaultsTest extends JournalFixture {
       assertThatThrownBy(() -> range(1))
           .isInstanceOf(ProblemException.class)
           .hasMessage("journal-not-ready");
-      assertThatThrownBy(() -> after(cursor)).hasMessage("journal-not-ready");
+      assertThatThrownBy(() -> entriesAfter(cursor)).hasMessage("journal-not-ready");
       assertThat(journal(0)).containsExactly("PAYMENT 100 first order");
     } finally {
       shop.clock.database.execute("ALTER TABLE journal_head DROP CONSTRAINT stuck");
@@ -100,58 +88,15 @@ class JournalFaultsTest extends JournalFixture {
     assertThat(shop.services.journalPosting.openDayAhead()).contains(firstDay.plusDays(1));
   }
 
-  /** Lets both clocks be a month ahead for one payment, and returns the entry from before. */
-  private JournalEntry openADayAhead() {
-    transfer("before", invoice(100), 100);
-    JournalEntry before = entries(0).get(0);
-    shop.clock.advance(MONTH);
-    transfer("during", invoice(50), 50);
-    shop.services.journalJobs.post();
-    shop.clock.advance(MONTH.negated());
-    transfer("after", invoice(7), 7);
-    return before;
-  }
-
   @Test
   void anOpenDayThatLiesAheadIsReportedAndTheCursorGoesOn() {
     JournalEntry before = openADayAhead();
 
     assertThatThrownBy(shop.services.journalJobs::checkOpenDay)
         .hasMessageContaining(firstDay.plusDays(30) + ", lies ahead");
-    assertThat(after(before.cursor()))
+    assertThat(entriesAfter(before.cursor()))
         .map(JournalFixture::describe)
         .containsExactly("PAYMENT 50 during order", "PAYMENT 7 after order");
     assertThat(range(0).finalThrough()).isEqualTo(firstDay);
-  }
-
-  @Test
-  void theRunbookOpensTomorrowAndChangesNoFinalDay() {
-    assumeTrue(
-        shop.services.transactions.commit(shop.services.transactions.database::hasSnapshots),
-        "the runbook is for PostgreSQL");
-    JournalEntry before = openADayAhead();
-    JournalCursor last = after(before.cursor()).get(1).cursor();
-    String remedy =
-        HardenedDatabase.sqlOfTheManual("run/alerts.md", "## The journal's open day lies ahead")
-            .replace("current_date", "DATE '" + firstDay + "'")
-            .replace("now()", "TIMESTAMPTZ '" + StoredInstant.now() + "'");
-
-    shop.clock.database.execute(remedy);
-    shop.clock.database.execute(remedy);
-    shop.services.journalJobs.checkOpenDay();
-    transfer("repaired", invoice(3), 3);
-
-    assertThat(after(last)).map(JournalEntry::day).containsExactly(firstDay.plusDays(1));
-    nextDay();
-    nextDay();
-    assertThat(entries(0)).containsExactly(before);
-    assertThat(range(1).isFinal()).isTrue();
-    assertThat(entries(1))
-        .allMatch(entry -> entry.day().equals(BusinessTime.dayOf(entry.bookedAt())))
-        .map(JournalEntry::amountMinor)
-        .containsExactly(50L, 7L, 3L);
-    assertThat(shop.services.journal.totals(days(0, 40, TenantScope.ALL)))
-        .map(total -> total.day() + " " + total.amountMinor())
-        .containsExactlyInAnyOrder(firstDay + " 100", firstDay.plusDays(1) + " 60");
   }
 }

@@ -8,6 +8,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.justonce.application.BusinessTime;
 import org.justonce.application.TenantScope;
+import org.justonce.order.journal.JournalCursor;
 import org.justonce.order.journal.JournalEntry;
 import org.justonce.order.journal.JournalRange;
 import org.justonce.order.journal.JournalSelection;
@@ -48,6 +49,25 @@ abstract class JournalFixture extends MoneyFixture {
   /** A day's entries, such as "REFUND -20 tx re-1 order". */
   List<String> journal(int day) {
     return entries(day).stream().map(JournalFixture::describe).toList();
+  }
+
+  List<JournalEntry> entriesAfter(JournalCursor cursor) {
+    JournalSelection selection =
+        JournalSelection.read(
+            name -> name.equals("after") ? cursor.encode() : null, TenantScope.ALL);
+    return shop.services.journal.page(shop.services.journal.range(selection), 100);
+  }
+
+  /** Lets both clocks be a month ahead for one payment, and returns the entry from before. */
+  JournalEntry openADayAhead() {
+    transfer("before", invoice(100), 100);
+    JournalEntry before = entries(0).get(0);
+    shop.clock.advance(Duration.ofDays(30));
+    transfer("during", invoice(50), 50);
+    shop.services.journalJobs.post();
+    shop.clock.advance(Duration.ofDays(-30));
+    transfer("after", invoice(7), 7);
+    return before;
   }
 
   static String describe(JournalEntry entry) {
