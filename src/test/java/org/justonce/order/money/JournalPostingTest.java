@@ -14,11 +14,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.justonce.application.BusinessTime;
-import org.justonce.application.TenantScope;
 import org.justonce.order.journal.Accountant;
 import org.justonce.order.journal.JournalCursor;
 import org.justonce.order.journal.JournalEntry;
-import org.justonce.order.journal.JournalSelection;
 import org.justonce.order.plan.Correction;
 import org.justonce.order.report.ReportPeriod;
 import org.justonce.order.value.AmountRule;
@@ -54,7 +52,7 @@ class JournalPostingTest extends JournalFixture {
         .isEqualTo(exported)
         .map(JournalFixture::describe)
         .containsExactly("PAYMENT 50 quick order");
-    assertThat(after(exported.get(0).cursor()))
+    assertThat(entriesAfter(exported.get(0).cursor()))
         .singleElement()
         .satisfies(
             late -> {
@@ -232,11 +230,11 @@ class JournalPostingTest extends JournalFixture {
     assertThat(shop.services.journal.daysToExportAgain(shop.recoveries.get(0)))
         .extracting(ReportPeriod::from, ReportPeriod::to)
         .containsExactly(firstDay.plusDays(1), firstDay.plusDays(2));
-    assertThat(after(kept))
+    assertThat(entriesAfter(kept))
         .map(JournalEntry::cursor)
         .map(JournalCursor::number)
         .containsExactly(lost.number());
-    assertThatThrownBy(() -> after(lost))
+    assertThatThrownBy(() -> entriesAfter(lost))
         .isInstanceOf(ProblemException.class)
         .hasMessage("journal-cursor-lost");
   }
@@ -252,13 +250,6 @@ class JournalPostingTest extends JournalFixture {
 
     assertThat(shop.services.journal.daysToExportAgain(shop.recoveries.get(0)).from())
         .isEqualTo(firstDay);
-  }
-
-  private List<JournalEntry> after(JournalCursor cursor) {
-    JournalSelection selection =
-        JournalSelection.read(
-            name -> name.equals("after") ? cursor.encode() : null, TenantScope.ALL);
-    return shop.services.journal.page(shop.services.journal.range(selection), 100);
   }
 
   /** On Derby, a transaction that really stayed open would make the posting wait for it. */
