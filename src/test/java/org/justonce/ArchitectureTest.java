@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -85,9 +86,13 @@ class ArchitectureTest {
                   "idempotency",
                   "application",
                   "platform")),
+          entry("payment", Set.of("application", "platform")),
+          entry("accounting", Set.of("payment", "recovery", "application", "platform")),
           entry(
               "order",
               Set.of(
+                  "accounting",
+                  "payment",
                   "recovery",
                   "setting",
                   "catalogue",
@@ -98,8 +103,24 @@ class ArchitectureTest {
                   "application",
                   "platform")),
           entry(
+              "refund",
+              Set.of(
+                  "order",
+                  "accounting",
+                  "payment",
+                  "catalogue",
+                  "idempotency",
+                  "security",
+                  "application",
+                  "platform")),
+          entry("correction", Set.of("order", "payment", "application", "platform")),
+          entry("upgrade", Set.of("order", "accounting", "payment", "application", "platform")),
+          entry(
               "provider",
               Set.of(
+                  "refund",
+                  "accounting",
+                  "payment",
                   "recovery",
                   "reply",
                   "setting",
@@ -124,6 +145,10 @@ class ArchitectureTest {
           entry(
               "admin",
               Set.of(
+                  "correction",
+                  "refund",
+                  "accounting",
+                  "payment",
                   "recovery",
                   "inquiry",
                   "broker",
@@ -140,6 +165,8 @@ class ArchitectureTest {
           entry(
               "web",
               Set.of(
+                  "accounting",
+                  "payment",
                   "admin",
                   "inquiry",
                   "provider",
@@ -148,10 +175,23 @@ class ArchitectureTest {
                   "security",
                   "application",
                   "platform")),
-          entry("inquiry", Set.of("order", "security", "application", "platform")),
+          entry(
+              "inquiry",
+              Set.of(
+                  "refund",
+                  "accounting",
+                  "payment",
+                  "order",
+                  "security",
+                  "application",
+                  "platform")),
           entry(
               "console",
               Set.of(
+                  "correction",
+                  "refund",
+                  "accounting",
+                  "payment",
                   "outbound",
                   "recovery",
                   "broker",
@@ -177,6 +217,9 @@ class ArchitectureTest {
   private static final String ANNOTATION_ONLY = "idempotency";
 
   private static final Set<String> OPERATORS = Set.of("admin", "console", "gateway", "library");
+
+  private static final List<String> MONEY_LAYERS =
+      List.of("payment", "accounting", "order", "refund", "correction", "upgrade");
 
   private static final String JSON = "jakarta.json.Json";
 
@@ -206,6 +249,32 @@ class ArchitectureTest {
   }
 
   @Test
+  void aMoneyPackageMayUseOnlyThoseBeforeIt() {
+    for (int i = 0; i < MONEY_LAYERS.size(); i++) {
+      assertThat(ROOMS.get(MONEY_LAYERS.get(i)))
+          .doesNotContainAnyElementsOf(MONEY_LAYERS.subList(i, MONEY_LAYERS.size()));
+    }
+  }
+
+  @Test
+  void onlyThePaymentPackageWritesPaymentsAndReversals() throws IOException {
+    Pattern write =
+        Pattern.compile(
+            "(INSERT INTO|UPDATE|DELETE FROM)\\s+(payment|money_back|reversal_share|pending_refund)\\b",
+            Pattern.CASE_INSENSITIVE);
+    Path root = Path.of("src/main/java/org/justonce");
+    Set<String> writers = new TreeSet<>();
+    try (Stream<Path> files = Files.walk(root)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        if (write.matcher(Files.readString(file)).find()) {
+          writers.add(root.relativize(file).getName(0).toString());
+        }
+      }
+    }
+    assertThat(writers).containsExactly("payment");
+  }
+
+  @Test
   void noPackagesFormACycle() {
     SlicesRuleDefinition.slices().matching(ROOT + "(**)").should().beFreeOfCycles().check(main);
   }
@@ -226,6 +295,11 @@ class ArchitectureTest {
     "security, platform",
     "idempotency, platform",
     "messaging, platform",
+    "accounting, payment",
+    "order, accounting",
+    "refund, order",
+    "correction, order",
+    "upgrade, accounting",
     "order, platform",
     "order, catalogue",
     "order, messaging",
@@ -330,6 +404,7 @@ class ArchitectureTest {
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage(
+            ROOT + "payment..",
             ROOT + "order..",
             ROOT + "provider..",
             ROOT + "admin..",

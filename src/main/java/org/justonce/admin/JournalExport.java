@@ -10,12 +10,12 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import org.justonce.accounting.journal.JournalEntry;
+import org.justonce.accounting.journal.JournalQueries;
+import org.justonce.accounting.journal.JournalRange;
+import org.justonce.accounting.journal.JournalSelection;
+import org.justonce.accounting.journal.Position;
 import org.justonce.application.BusinessTime;
-import org.justonce.order.journal.JournalEntry;
-import org.justonce.order.journal.JournalQueries;
-import org.justonce.order.journal.JournalRange;
-import org.justonce.order.journal.JournalSelection;
-import org.justonce.order.journal.Position;
 import org.justonce.spreadsheet.TableFormat;
 
 /** Exports journal entries as CSV or xlsx. Only one page of them is in memory at a time. */

@@ -10,10 +10,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import org.justonce.application.json.NullableText;
-import org.justonce.order.plan.Correction;
-import org.justonce.order.receipt.Receipt;
-import org.justonce.order.receipt.ReceiptPart;
-import org.justonce.order.receipt.Reversal;
+import org.justonce.correction.Correction;
+import org.justonce.payment.receipt.Receipt;
+import org.justonce.payment.receipt.ReceiptPart;
+import org.justonce.payment.receipt.Reversal;
 
 /**
  * A receipt as an operator may see it. The parts of other tenants, and their shares of refunds and
@@ -100,7 +100,7 @@ public record ReceiptView(Receipt whole, Set<String> visiblePartIds, boolean isO
         .add("currency", part.currency())
         .add("reversedMinor", whole.reversedMinor(part))
         .add("refundableMinor", whole.refundableMinor(part))
-        .add("claim", NullableText.of(Objects.toString(part.claim(), null)))
+        .add("claim", NullableText.of(Objects.toString(part.confirmation(), null)))
         .build();
   }
 

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.justonce.application.json.RequestDocument;
-import org.justonce.order.value.AmountRule;
-import org.justonce.order.value.Decision;
-import org.justonce.order.value.FoundData;
-import org.justonce.order.value.PaymentShare;
-import org.justonce.order.value.ResolutionAction;
+import org.justonce.correction.FoundData;
+import org.justonce.correction.PaymentShare;
+import org.justonce.payment.AmountRule;
+import org.justonce.payment.Decision;
+import org.justonce.payment.ResolutionAction;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredText;
 

@@ -11,9 +11,9 @@ import java.math.BigInteger;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import org.justonce.order.money.Refund;
-import org.justonce.order.value.RefundView;
 import org.justonce.platform.Database;
+import org.justonce.refund.Refund;
+import org.justonce.refund.RefundView;
 
 /** Queries the unapplied payments (credited to no order) and the refunds that need an operator. */
 @ApplicationScoped
@@ -63,7 +63,7 @@ public class UnresolvedPayments {
         .createQuery(
             """
             SELECT r FROM Refund r
-            WHERE r.status = org.justonce.order.value.RefundStatus.PENDING AND r.dueAt IS NULL
+            WHERE r.status = org.justonce.payment.reversal.RefundStatus.PENDING AND r.dueAt IS NULL
             ORDER BY r.requestedAt""",
             Refund.class)
         .setMaxResults(MAX_REFUNDS)

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import org.justonce.inquiry.Ownership;
 import org.justonce.order.query.PaymentQueries;
-import org.justonce.order.receipt.Receipt;
-import org.justonce.order.receipt.ReceiptPart;
+import org.justonce.payment.receipt.Receipt;
+import org.justonce.payment.receipt.ReceiptPart;
 import org.justonce.security.CurrentCaller;
 
 /** Reads receipts as the current operator may see them. */

@@ -19,7 +19,7 @@ import org.justonce.console.page.PageUrls;
 import org.justonce.idempotency.RecordId;
 import org.justonce.inquiry.AuditList;
 import org.justonce.order.query.PaymentQueries;
-import org.justonce.order.receipt.Receipt;
+import org.justonce.payment.receipt.Receipt;
 import org.justonce.security.AuditAction;
 
 /** The audit log in the console. */

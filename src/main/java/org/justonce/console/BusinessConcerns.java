@@ -17,13 +17,13 @@ import org.justonce.console.page.PageUrls;
 import org.justonce.inquiry.Backlogs;
 import org.justonce.inquiry.DisputeList;
 import org.justonce.inquiry.UnassignedReversal;
-import org.justonce.order.Payment;
-import org.justonce.order.PaymentView;
-import org.justonce.order.money.RefundService;
 import org.justonce.order.query.OrderList;
 import org.justonce.order.query.PaymentList;
-import org.justonce.order.value.RefundStatus;
-import org.justonce.order.value.RefundView;
+import org.justonce.payment.Payment;
+import org.justonce.payment.PaymentView;
+import org.justonce.payment.reversal.RefundStatus;
+import org.justonce.refund.RefundView;
+import org.justonce.refund.request.RefundService;
 import org.justonce.security.CurrentCaller;
 
 /**

@@ -4,14 +4,14 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
+import org.justonce.accounting.journal.JournalQueries;
+import org.justonce.accounting.report.ReportPeriod;
 import org.justonce.admin.AuditedRecoveries;
 import org.justonce.admin.Reason;
 import org.justonce.console.page.Concern;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.ReasonForm;
 import org.justonce.console.page.Times;
-import org.justonce.order.journal.JournalQueries;
-import org.justonce.order.report.ReportPeriod;
 import org.justonce.recovery.Recoveries;
 import org.justonce.recovery.Recovery;
 

@@ -1,7 +1,7 @@
 package org.justonce.endpoint;
 
 import org.justonce.messaging.WaitingEvent;
-import org.justonce.order.value.WebhookEventQueue;
+import org.justonce.order.event.WebhookEventQueue;
 import org.justonce.platform.Database;
 import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.SqlChange;

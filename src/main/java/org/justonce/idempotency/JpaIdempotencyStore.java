@@ -29,7 +29,7 @@ import org.justonce.platform.StoredInstant;
  *
  * <p>Records are read, completed and deleted through the entity manager. A write is one statement
  * that names the claim's owner, so it needs no read before it, and changes nothing after a
- * takeover. Claims and renewals are native SQL, because they must not wait for locks.
+ * takeover. Claims and renewals use JDBC, because they must not wait for locks.
  *
  * <p>{@link RecordRows} does the same by JDBC in other applications, whose persistence unit need
  * not list the entity, and in the two shortcuts of {@link #complete} and {@link
@@ -105,9 +105,9 @@ class JpaIdempotencyStore implements IdempotencyStore {
   }
 
   /**
-   * Inserts the record by a native query on the entity manager's connection. The primary key
-   * decides between concurrent requests, and the loser must go on to read the winner's record. With
-   * {@code persist}, it would wait for the winner's whole operation, and JPA would then mark its
+   * Inserts the record by JDBC, on the entity manager's connection. The primary key decides between
+   * concurrent requests, and the loser must go on to read the winner's record. With {@code
+   * persist}, it would wait for the winner's whole operation, and JPA would then mark its
    * transaction for rollback.
    */
   private Claim insert(IdempotencyRecord record, KeyClaim claim, Duration wait) {

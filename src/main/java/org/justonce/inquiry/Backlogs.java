@@ -7,13 +7,13 @@ import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.justonce.accounting.ownership.TenantTable;
+import org.justonce.accounting.report.MovementSql;
 import org.justonce.application.TenantScope;
 import org.justonce.application.paging.Paging;
 import org.justonce.application.paging.SortedQuery;
-import org.justonce.order.ownership.TenantTable;
 import org.justonce.order.query.OrderList;
 import org.justonce.order.query.PaymentList;
-import org.justonce.order.report.MovementSql;
 import org.justonce.platform.Database;
 import org.justonce.platform.StoredInstant;
 

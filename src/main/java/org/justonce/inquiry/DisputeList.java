@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.justonce.accounting.ownership.TenantTable;
+import org.justonce.accounting.report.MovementSql;
 import org.justonce.application.TenantScope;
 import org.justonce.application.paging.Paging;
 import org.justonce.application.paging.Sort;
 import org.justonce.application.paging.SortedQuery;
 import org.justonce.application.paging.TimeRange;
-import org.justonce.order.ownership.TenantTable;
-import org.justonce.order.receipt.LegacyLinks;
-import org.justonce.order.report.MovementSql;
+import org.justonce.payment.receipt.LegacyLinks;
 import org.justonce.platform.Database;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredInstant;
@@ -31,10 +31,9 @@ public class DisputeList {
   /** A dispute without an order id, such as one in another currency, uses its payment's order. */
   private static final String SELECT =
       """
-      SELECT id, told_at, provider, back_ref, COALESCE(order_id, (
-          SELECT p.order_id FROM payment p WHERE %s AND money_back.unassigned_minor IS NULL)),
+      SELECT id, told_at, provider, back_ref, COALESCE(order_id, CASE WHEN unassigned_minor IS NULL THEN %s END),
         %%s, currency, state, due_by, reason FROM money_back"""
-          .formatted(LegacyLinks.joins("p", "money_back"));
+          .formatted(LegacyLinks.ofPayment("its.order_id", "money_back"));
 
   private static final int MAX_PER_ORDER = 100;
 
@@ -93,9 +92,10 @@ public class DisputeList {
             id IN (SELECT d.id FROM money_back d WHERE d.order_id = ?
               UNION SELECT s.reversal_id FROM reversal_share s WHERE s.order_id = ?
               UNION SELECT d.id FROM payment p, money_back d WHERE p.order_id = ? AND %s AND d.unassigned_minor IS NULL
+              UNION SELECT d.id FROM payment p, money_back d WHERE p.order_id = ? AND %s AND d.unassigned_minor IS NULL
               UNION SELECT d.id FROM payment p, money_back d WHERE p.order_id = ? AND d.payment_id = COALESCE(p.receipt_id, p.id)
                 AND (d.unassigned_minor > 0 OR d.currency <> p.currency))"""
-                        .formatted(LegacyLinks.joins("p", "d")),
+                        .formatted(LegacyLinks.joins("p", "d").toArray()),
                     orderId));
   }
 

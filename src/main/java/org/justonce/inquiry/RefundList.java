@@ -11,16 +11,16 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.justonce.accounting.ownership.TenantTable;
+import org.justonce.accounting.report.MovementSql;
 import org.justonce.application.TenantScope;
 import org.justonce.application.paging.TimeSlice;
-import org.justonce.order.money.RefundService;
-import org.justonce.order.ownership.TenantTable;
-import org.justonce.order.report.MovementSql;
-import org.justonce.order.value.RefundStatus;
-import org.justonce.order.value.RefundView;
+import org.justonce.payment.reversal.RefundStatus;
 import org.justonce.platform.Database;
 import org.justonce.platform.ListQuery;
 import org.justonce.platform.ProblemException;
+import org.justonce.refund.RefundView;
+import org.justonce.refund.request.RefundService;
 
 /** Lists refunds for the console: those requested in Justonce, and those made at a provider. */
 @ApplicationScoped

@@ -164,8 +164,8 @@ public class Inbox {
   }
 
   /**
-   * Inserts the entry by a native query on the entity manager's connection. The primary key decides
-   * between concurrent deliveries. With {@code persist}, JPA would mark the loser's transaction for
+   * Inserts the entry by JDBC, on the entity manager's connection. The primary key decides between
+   * concurrent deliveries. With {@code persist}, JPA would mark the loser's transaction for
    * rollback, but a duplicate must still commit its reply.
    */
   private boolean insertIfAbsent(InboxEntry entry) {

@@ -4,17 +4,19 @@ import jakarta.inject.Inject;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.justonce.application.TenantScope;
+import org.justonce.application.Refusal;
 import org.justonce.order.plan.OrderEffect;
-import org.justonce.order.receipt.Receipt;
-import org.justonce.order.value.AmountRule;
-import org.justonce.order.value.Arrival;
-import org.justonce.order.value.Decision;
-import org.justonce.order.value.Door;
-import org.justonce.order.value.HistoryNote;
-import org.justonce.order.value.PaymentFact;
-import org.justonce.order.value.ProviderTenants;
-import org.justonce.order.value.Refusal;
+import org.justonce.payment.AmountRule;
+import org.justonce.payment.Arrival;
+import org.justonce.payment.Decision;
+import org.justonce.payment.Door;
+import org.justonce.payment.Payment;
+import org.justonce.payment.PaymentFact;
+import org.justonce.payment.PaymentStore;
+import org.justonce.payment.ProviderTenants;
+import org.justonce.payment.hold.PaymentAuthorization;
+import org.justonce.payment.receipt.LockedReceipt;
+import org.justonce.payment.receipt.Receipt;
 import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.SqlChange;
 import org.justonce.platform.StoredInstant;
@@ -24,100 +26,75 @@ import org.justonce.platform.StoredInstant;
  * order and receipt, and afterwards hands the receipt to the {@link ReceiptBookkeeper}.
  */
 @NodeSingleton
-public class Allocations {
-  private final OrderStore orders;
-  private final PaymentStore payments;
-  private final ReceiptBookkeeper bookkeeper;
-  private final OrderHistory history;
-  private final AuthorizationLifecycle authorizations;
-  private final ProviderTenants providerTenants;
+public record Allocations(
+    OrderStore orders,
+    PaymentStore payments,
+    ReceiptBookkeeper bookkeeper,
+    OrderHistory history,
+    AuthorizationLifecycle authorizations,
+    ProviderTenants providerTenants) {
 
   @Inject
-  Allocations(
-      OrderStore orders,
-      PaymentStore payments,
-      ReceiptBookkeeper bookkeeper,
-      OrderHistory history,
-      AuthorizationLifecycle authorizations,
-      ProviderTenants providerTenants) {
-    this.orders = orders;
-    this.payments = payments;
-    this.bookkeeper = bookkeeper;
-    this.history = history;
-    this.authorizations = authorizations;
-    this.providerTenants = providerTenants;
-  }
+  public Allocations {}
 
   /** Why this money cannot be applied to the order; empty if it fits. */
   public Optional<Refusal> check(Order order, PaymentFact fact, AmountRule rule) {
-    refreshBalance(order);
+    bookkeeper.refreshBalance(order);
     return providerTenants
         .rejectionFor(fact.provider(), order.tenant())
         .or(() -> order.refusalToAllocate(fact, rule));
   }
 
-  /** Recomputes a disputed order's balance, since a node of 1.1.0 does not record what is lost. */
-  public void refreshBalance(Order order) {
-    if (order.amounts().disputedMinor() > 0 || order.amounts().lostMinor() > 0) {
-      bookkeeper.updateBalance(order);
-    }
-  }
-
   /** Applies an unapplied payment that has passed {@link #check}. */
   public void allocate(
-      Receipt receipt,
+      LockedReceipt receipt,
       Payment payment,
       Order order,
       AmountRule rule,
       Decision decision,
       Arrival arrival) {
     Instant now = StoredInstant.now();
-    PaymentFact fact = payment.factFor(order);
+    PaymentFact fact = payment.factFor(order.id());
     if (payments.hasReference(order.id(), payment.providerRef())) {
       // Two providers can use the same reference, but an order has each reference once.
-      payment.settleAs(payments.shared().addRenamedCopy(payment, fact, now), decision, now);
+      payment.settleAs(receipt.addRenamedCopy(payment, order.id(), now), decision, now);
     } else {
-      payment.applyTo(order, decision, now);
+      payment.applyTo(order.id(), decision, now);
     }
-    orders.write(
-        credit(
-            order, fact, rule, !receipt.reversals().isEmpty(), Arrival.byOperator(decision), now));
+    orders.write(credit(order, fact, rule, Arrival.byOperator(decision), now, receipt.current()));
     history.attempted(order.id(), fact, arrival, AttemptOutcome.APPLIED, null, now);
     if (arrival.door() == Door.OPERATOR) {
       history.resolved(order, payment, decision, now);
     }
-    authorizations.releaseUnneeded(order);
+    if (order.isManualCapture()) {
+      // The payment may be a hold's capture. A refund that only released the rest is then deleted.
+      authorizations.releaseUnneeded(order);
+      receipt.reloadReversals();
+    }
   }
 
   /**
    * Adds a payment, whose row names the order already, to the order's balance.
    *
+   * @param receipt the payment's receipt; may be null if it has no refund or dispute
    * @return the inserts of the event {@code order.paid} if it is due, for the caller to run
    */
   List<SqlChange> credit(
       Order order,
       PaymentFact fact,
       AmountRule rule,
-      boolean hasReversals,
       Arrival arrival,
-      Instant now) {
+      Instant now,
+      Receipt receipt) {
     long differenceMinor = order.amounts().excessOf(fact.amountMinor());
     if (rule == AmountRule.ACCEPT_DIFFERENCE && differenceMinor != 0) {
-      history.noted(
-          order.id(),
-          new HistoryNote(
-              "difference-accepted",
-              fact.provider(),
-              fact.providerRef(),
-              differenceMinor,
-              order.currency(),
-              null,
-              arrival),
-          now);
+      HistoryNote note = HistoryNote.of("difference-accepted", fact, differenceMinor, arrival);
+      history.noted(order.id(), note, now);
     }
     boolean isSettled = order.markPaid(fact, rule);
-    if (isSettled && hasReversals) {
-      bookkeeper.updateBalance(order);
+    if (isSettled && receipt != null && !receipt.reversals().isEmpty()) {
+      // The event shows the refunded and disputed amounts.
+      bookkeeper.updateBalance(order, receipt);
     }
     return isSettled
         ? orders.eventInserts(order, OrderEvent.of(order, "order.paid", now))
@@ -129,7 +106,7 @@ public class Allocations {
    * change, but the decision counts towards its limit.
    */
   public List<OrderEffect> effectsOfUnapplying(Payment payment) {
-    return orders.lock(TenantScope.ALL, payment.relatedOrderId()).stream()
+    return orders.lock(payment.relatedOrderId()).stream()
         .map(
             order ->
                 payment.orderId() == null
@@ -140,11 +117,9 @@ public class Allocations {
 
   /** Takes a payment from its order, if it has one, on an operator's decision. */
   public void unapply(Payment payment, Decision decision) {
-    orders
-        .lock(TenantScope.ALL, payment.orderId())
-        .ifPresent(
-            order ->
-                reverse(payment, order, Payment.ALLOCATION_REVERSED, Arrival.byOperator(decision)));
+    Arrival arrival = Arrival.byOperator(decision);
+    Optional<Order> paid = orders.lock(payment.orderId());
+    paid.ifPresent(order -> reverse(payment, order, Payment.ALLOCATION_REVERSED, arrival));
   }
 
   /** Takes a payment from its order, and with it the order's write-off, which relied on it. */
@@ -152,29 +127,27 @@ public class Allocations {
     payment.unapply(reason);
     order.add(-payment.amountMinor(), -order.amounts().writtenOffMinor());
     history.noted(order, Payment.ALLOCATION_REVERSED, payment, payment.amountMinor(), arrival);
-    payments.journal().recordWriteOff(order.id(), arrival);
+    orders.journal().recordWriteOff(order.id(), arrival);
   }
 
-  /** Writes off what a partial capture leaves owed of an order that a claim had paid in full. */
-  void writeOffUncaptured(Order order, long capturedMinor) {
-    writeOff(
-        order,
-        Math.min(
-            order.owedMinor(),
-            order.totalMinor() - capturedMinor - order.amounts().writtenOffMinor()),
-        Arrival.byNobody());
+  /**
+   * Books a partial capture for an order that its shop had reported as paid in full, and writes off
+   * the rest.
+   */
+  void writeOffUncaptured(
+      LockedReceipt receipt, Order order, PaymentAuthorization hold, long capturedMinor) {
+    bookkeeper.bookWithoutRelease(receipt, hold);
+    long uncapturedMinor = order.totalMinor() - capturedMinor - order.amounts().writtenOffMinor();
+    writeOff(order, Math.min(order.owedMinor(), uncapturedMinor), Arrival.byNobody());
   }
 
   /** Gives up an amount that the order is due or owed. */
   public void writeOff(Order order, long amountMinor, Arrival arrival) {
     if (amountMinor > 0) {
       order.add(0, amountMinor);
-      history.noted(
-          order.id(),
-          new HistoryNote("written-off", null, null, amountMinor, order.currency(), null, arrival),
-          StoredInstant.now());
+      history.noted(order.id(), HistoryNote.of("written-off", order, amountMinor, null, arrival));
       bookkeeper.settleIfNothingDue(order);
-      payments.journal().recordWriteOff(order.id(), arrival);
+      orders.journal().recordWriteOff(order.id(), arrival);
     }
   }
 }

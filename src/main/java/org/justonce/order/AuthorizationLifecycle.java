@@ -7,18 +7,18 @@ import jakarta.inject.Inject;
 import jakarta.json.JsonObjectBuilder;
 import java.util.List;
 import java.util.Optional;
-import org.justonce.order.authorization.AuthorizationStore;
-import org.justonce.order.authorization.AuthorizationView;
-import org.justonce.order.authorization.PaymentAuthorization;
-import org.justonce.order.receipt.Claim;
-import org.justonce.order.value.Arrival;
-import org.justonce.order.value.AuthorizationStatus;
-import org.justonce.order.value.Door;
-import org.justonce.order.value.HistoryNote;
-import org.justonce.order.value.OrderProblem;
-import org.justonce.order.value.PaymentFact;
-import org.justonce.order.value.ProviderWorkDue;
-import org.justonce.order.value.Refusal;
+import org.justonce.application.Refusal;
+import org.justonce.payment.Arrival;
+import org.justonce.payment.Door;
+import org.justonce.payment.Payment;
+import org.justonce.payment.PaymentConfirmation;
+import org.justonce.payment.PaymentFact;
+import org.justonce.payment.PaymentProblem;
+import org.justonce.payment.PaymentStore;
+import org.justonce.payment.hold.AuthorizationStatus;
+import org.justonce.payment.hold.AuthorizationStore;
+import org.justonce.payment.hold.AuthorizationView;
+import org.justonce.payment.hold.PaymentAuthorization;
 import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.StoredInstant;
 
@@ -27,27 +27,15 @@ import org.justonce.platform.StoredInstant;
  * its events to match. All methods join the caller's transaction, which has locked the order.
  */
 @NodeSingleton
-class AuthorizationLifecycle {
-
-  private final AuthorizationStore store;
-  private final OrderStore orders;
-  private final PaymentStore payments;
-  private final OrderHistory history;
-  private final Event<ProviderWorkDue> workDue;
+record AuthorizationLifecycle(
+    AuthorizationStore store,
+    OrderStore orders,
+    PaymentStore payments,
+    OrderHistory history,
+    Event<ProviderWorkDue> workDue) {
 
   @Inject
-  AuthorizationLifecycle(
-      AuthorizationStore store,
-      OrderStore orders,
-      PaymentStore payments,
-      OrderHistory history,
-      Event<ProviderWorkDue> workDue) {
-    this.store = store;
-    this.orders = orders;
-    this.payments = payments;
-    this.history = history;
-    this.workDue = workDue;
-  }
+  AuthorizationLifecycle {}
 
   /** The order's holds. This costs no query unless the order is captured manually. */
   List<PaymentAuthorization> holdsOf(Order order) {
@@ -56,14 +44,14 @@ class AuthorizationLifecycle {
 
   /** Makes a hold the order's current one if the order can use it, and otherwise releases it. */
   void attachOrRelease(Order order, PaymentAuthorization hold, Arrival arrival) {
-    Optional<Payment> claim = findClaim(order, hold);
-    if (claim.isPresent()) {
-      claim.get().setClaim(Claim.HELD);
+    Optional<Payment> payment = findUnconfirmedPayment(order, hold);
+    if (payment.isPresent()) {
+      payment.get().setConfirmation(PaymentConfirmation.HELD);
       attach(order, hold, arrival);
     } else if (!order.isWaiting()) {
       releaseUnneeded(order);
     } else if (!hold.hasAmount(order.totalMinor(), order.currency())) {
-      requestRelease(order, hold, OrderProblem.AMOUNT_MISMATCH.code());
+      requestRelease(order, hold, PaymentProblem.AMOUNT_MISMATCH.code());
     } else if (order.isHeld()) {
       requestRelease(order, hold, PaymentAuthorization.SECOND_AUTHORIZATION);
     } else {
@@ -74,40 +62,40 @@ class AuthorizationLifecycle {
   private void attach(Order order, PaymentAuthorization hold, Arrival arrival) {
     hold.markAttachedToOrder();
     order.setCurrentHold(hold);
-    addToHistory(order, hold.toHistoryNote("authorized", null, arrival));
+    history.noted(order.id(), HistoryNote.of(hold, "authorized", null, arrival));
     publish(order, hold, "order.authorized", "", JSON.createObjectBuilder());
   }
 
-  /**
-   * Finds the order's payment that was claimed for this hold, and that no provider has confirmed.
-   */
-  Optional<Payment> findClaim(Order order, PaymentAuthorization hold) {
-    return payments.of(order).stream()
+  /** Finds the order's unconfirmed payment that is really this hold. */
+  Optional<Payment> findUnconfirmedPayment(Order order, PaymentAuthorization hold) {
+    return orders.paymentsOf(order).stream()
         .filter(
-            payment -> payment.mayBeUnconfirmedClaim() && hold.isClaimedAs(payment.factFor(order)))
+            payment -> payment.mayBeUnconfirmed() && hold.isMeantBy(payment.factFor(order.id())))
         .findFirst();
   }
 
   /** Whether the order is unpaid, or was marked as paid by money that this hold only reserves. */
   boolean needs(Order order, PaymentAuthorization hold) {
     return order.isWaiting()
-        || findClaim(order, hold).filter(claim -> claim.claim() == Claim.HELD).isPresent();
+        || findUnconfirmedPayment(order, hold)
+            .filter(payment -> payment.confirmation() == PaymentConfirmation.HELD)
+            .isPresent();
   }
 
   void requestCapture(Order order, PaymentAuthorization hold, long amountMinor, Arrival arrival) {
     hold.beginCapture(amountMinor);
-    scheduleProviderCall(order, hold, hold.toHistoryNote("capture-requested", null, arrival));
+    scheduleProviderCall(order, hold, HistoryNote.of(hold, "capture-requested", null, arrival));
   }
 
   void requestRelease(Order order, PaymentAuthorization hold, String reason) {
     hold.beginRelease(reason);
     scheduleProviderCall(
-        order, hold, hold.toHistoryNote("release-requested", reason, Arrival.byNobody()));
+        order, hold, HistoryNote.of(hold, "release-requested", reason, Arrival.byNobody()));
   }
 
   private void scheduleProviderCall(Order order, PaymentAuthorization hold, HistoryNote note) {
     copyToOrder(order, hold);
-    addToHistory(order, note);
+    history.noted(order.id(), note);
     workDue.fire(new ProviderWorkDue(note.provider()));
   }
 
@@ -122,9 +110,9 @@ class AuthorizationLifecycle {
         continue;
       }
       Optional<Payment> appliedPayment =
-          findPayment(hold).filter(payment -> payment.isAppliedTo(order));
+          findPayment(hold).filter(payment -> payment.isAppliedTo(order.id()));
       if (hold.isCaptureSent()) {
-        appliedPayment.ifPresent(payment -> markCaptured(order, hold, payment.factFor(order)));
+        appliedPayment.ifPresent(payment -> markCaptured(order, hold, payment.factFor(order.id())));
       } else if (hold.status().isHeldOrCapturing()) {
         requestRelease(order, hold, "order-ended");
       }
@@ -136,7 +124,7 @@ class AuthorizationLifecycle {
   Optional<Refusal> rejectIfUncaptured(Order order, PaymentFact fact, Door channel) {
     return holdsOf(order).stream()
         .filter(hold -> !channel.keepsRefused() && !hold.is(AuthorizationStatus.CAPTURED))
-        .filter(hold -> hold.status().isActive() ? hold.isClaimedAs(fact) : hold.matches(fact))
+        .filter(hold -> hold.status().isActive() ? hold.isMeantBy(fact) : hold.matches(fact))
         .filter(hold -> channel != Door.OPERATOR || !hold.isCaptureSent())
         .findFirst()
         .map(
@@ -153,14 +141,13 @@ class AuthorizationLifecycle {
     return payments.find(hold.asPayment());
   }
 
-  /**
-   * Marks and returns the hold that a provider's payment captures, before the payment is booked.
-   */
-  Optional<PaymentAuthorization> recordCapture(Order order, PaymentFact fact) {
-    Optional<PaymentAuthorization> matchingHold =
-        holdsOf(order).stream().filter(hold -> hold.matches(fact)).findFirst();
-    matchingHold.ifPresent(hold -> markCaptured(order, hold, fact));
-    return matchingHold;
+  /** Marks and returns the hold that a provider's report of a payment captures; null for none. */
+  PaymentAuthorization recordCapture(Order order, PaymentFact fact, Door channel) {
+    List<PaymentAuthorization> holds = channel.keepsRefused() ? holdsOf(order) : List.of();
+    Optional<PaymentAuthorization> found =
+        holds.stream().filter(hold -> hold.matches(fact)).findFirst();
+    found.ifPresent(hold -> markCaptured(order, hold, fact));
+    return found.orElse(null);
   }
 
   static boolean isPartialCapture(Order order, PaymentAuthorization hold, PaymentFact captured) {
@@ -180,18 +167,18 @@ class AuthorizationLifecycle {
   void deleteReleaseRefund(PaymentAuthorization hold) {
     store
         .deleteReleaseRefund(hold)
-        .ifPresent(id -> payments.journal().recordDeletedReversal(id, Arrival.byNobody()));
+        .ifPresent(id -> orders.journal().recordDeletedReversal(id, Arrival.byNobody()));
   }
 
   void failCapture(Order order, PaymentAuthorization hold, String reason, Arrival arrival) {
-    HistoryNote note = hold.toHistoryNote("capture-failed", reason, arrival);
+    HistoryNote note = HistoryNote.of(hold, "capture-failed", reason, arrival);
     hold.failCapture(reason);
     copyToOrder(order, hold);
     reportCaptureFailure(order, hold, note);
   }
 
   private void reportCaptureFailure(Order order, PaymentAuthorization hold, HistoryNote note) {
-    addToHistory(order, note);
+    history.noted(order.id(), note);
     publish(
         order,
         hold,
@@ -206,14 +193,14 @@ class AuthorizationLifecycle {
   /** Ends an active hold that the provider has cancelled or let expire. */
   void end(Order order, PaymentAuthorization hold, boolean isCancelled, Arrival arrival) {
     Optional<HistoryNote> failure =
-        Optional.of(hold.toHistoryNote("capture-failed", "authorization-ended", arrival))
+        Optional.of(HistoryNote.of(hold, "capture-failed", "authorization-ended", arrival))
             .filter(any -> hold.is(AuthorizationStatus.CAPTURING));
     failure.ifPresent(note -> hold.failCapture(note.reason()));
     hold.end(isCancelled, StoredInstant.now());
     deleteReleaseRefund(hold);
     copyToOrder(order, hold);
     failure.ifPresent(note -> reportCaptureFailure(order, hold, note));
-    addToHistory(order, hold.toHistoryNote("authorization-ended", hold.reason(), arrival));
+    history.noted(order.id(), HistoryNote.of(hold, "authorization-ended", hold.reason(), arrival));
     if (hold.wasAttachedToOrder()) {
       publish(order, hold, "order.authorization-ended", "", JSON.createObjectBuilder());
     }
@@ -224,10 +211,6 @@ class AuthorizationLifecycle {
     if (order.isCurrentHold(hold)) {
       order.setCurrentHold(hold);
     }
-  }
-
-  private void addToHistory(Order order, HistoryNote note) {
-    history.noted(order.id(), note, StoredInstant.now());
   }
 
   private void publish(

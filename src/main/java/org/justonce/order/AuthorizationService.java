@@ -1,25 +1,26 @@
 package org.justonce.order;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.transaction.Transactional;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.justonce.application.TenantScope;
-import org.justonce.order.authorization.AuthorizationStore;
-import org.justonce.order.authorization.PaymentAuthorization;
-import org.justonce.order.receipt.Receipt;
-import org.justonce.order.value.AmountRule;
-import org.justonce.order.value.Arrival;
-import org.justonce.order.value.AuthorizationFact;
-import org.justonce.order.value.AuthorizationStatus;
-import org.justonce.order.value.Decision;
-import org.justonce.order.value.OrderProblem;
-import org.justonce.order.value.PaymentFact;
-import org.justonce.order.value.PaymentReversalFact;
-import org.justonce.order.value.ProviderTenants;
-import org.justonce.order.value.ResolutionAction;
+import org.justonce.payment.AmountRule;
+import org.justonce.payment.Arrival;
+import org.justonce.payment.Decision;
+import org.justonce.payment.Payment;
+import org.justonce.payment.PaymentConfirmation;
+import org.justonce.payment.PaymentFact;
+import org.justonce.payment.PaymentProblem;
+import org.justonce.payment.ProviderTenants;
+import org.justonce.payment.ResolutionAction;
+import org.justonce.payment.hold.AuthorizationFact;
+import org.justonce.payment.hold.AuthorizationStatus;
+import org.justonce.payment.hold.AuthorizationStore;
+import org.justonce.payment.hold.PaymentAuthorization;
+import org.justonce.payment.receipt.LockedReceipt;
+import org.justonce.payment.receipt.Receipt;
+import org.justonce.payment.reversal.PaymentReversalFact;
+import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.StoredInstant;
 
 /**
@@ -27,61 +28,36 @@ import org.justonce.platform.StoredInstant;
  * handles only orders with manual capture; the shop ends other holds itself. A "page" is the
  * provider's hosted checkout page on which the customer authorized the payment.
  *
- * <p>Transaction: mandatory. The order's row is locked first.
+ * <p>Transaction: the caller's. The order's row is locked first.
  */
-@ApplicationScoped
-@Transactional(Transactional.TxType.MANDATORY)
-public class AuthorizationService {
-
-  private OrderStore orders;
-  private PaymentStore payments;
-  private AuthorizationStore store;
-  private AuthorizationLifecycle lifecycle;
-  private Allocations allocations;
-  private Claims claims;
-  private ReceiptBookkeeper bookkeeper;
-  private ProviderTenants providerTenants;
-
-  /** For the container. */
-  public AuthorizationService() {}
+@NodeSingleton
+public record AuthorizationService(
+    OrderStore orders,
+    ReceiptLocks locks,
+    AuthorizationStore store,
+    AuthorizationLifecycle lifecycle,
+    Allocations allocations,
+    ReceiptBookkeeper bookkeeper,
+    ProviderTenants providerTenants) {
 
   @Inject
-  AuthorizationService(
-      OrderStore orders,
-      PaymentStore payments,
-      AuthorizationStore store,
-      AuthorizationLifecycle lifecycle,
-      Allocations allocations,
-      Claims claims,
-      ReceiptBookkeeper bookkeeper,
-      ProviderTenants providerTenants) {
-    this.orders = orders;
-    this.payments = payments;
-    this.store = store;
-    this.lifecycle = lifecycle;
-    this.allocations = allocations;
-    this.claims = claims;
-    this.bookkeeper = bookkeeper;
-    this.providerTenants = providerTenants;
-  }
+  public AuthorizationService {}
 
   /** Whether the order has manual capture, allows the provider, and no other order has the hold. */
-  public boolean acceptsHolds(PaymentFact paymentFact) {
-    return lockEligibleOrder(paymentFact).isPresent();
+  public boolean acceptsHolds(PaymentFact money) {
+    return lockEligibleOrder(money).isPresent();
   }
 
-  private Optional<Order> lockEligibleOrder(PaymentFact paymentFact) {
+  private Optional<Order> lockEligibleOrder(PaymentFact money) {
     return orders
-        .lock(TenantScope.ALL, paymentFact.orderId())
+        .lock(money.orderId())
         .filter(
             order ->
                 order.isManualCapture()
-                    && providerTenants
-                        .rejectionFor(paymentFact.provider(), order.tenant())
-                        .isEmpty())
+                    && providerTenants.rejectionFor(money.provider(), order.tenant()).isEmpty())
         .filter(
             order ->
-                store.findOrderId(paymentFact).stream()
+                store.findOrderId(money).stream()
                     .allMatch(id -> id.isEmpty() || id.equals(order.id())));
   }
 
@@ -117,7 +93,7 @@ public class AuthorizationService {
           store.add(usesFallback ? fact.withPageId(fallbackPageId) : fact, StoredInstant.now());
       // Only a provider's report proves a capture.
       Optional<Payment> reported =
-          lifecycle.findPayment(hold).filter(payment -> !payment.mayBeUnconfirmedClaim());
+          lifecycle.findPayment(hold).filter(payment -> !payment.mayBeUnconfirmed());
       reported.ifPresentOrElse(
           payment -> applyEarlyCapture(order, hold, payment),
           () -> lifecycle.attachOrRelease(order, hold, arrival));
@@ -136,21 +112,31 @@ public class AuthorizationService {
       // Store the hold as ended, so that a late report of its authorization does not revive it.
       PaymentAuthorization endedHold = store.add(fact, StoredInstant.now());
       endedHold.end(isCancelled, StoredInstant.now());
-      dismissClaim(order, endedHold, arrival);
+      dismissUncaptured(order, endedHold, arrival);
       lifecycle.deleteReleaseRefund(endedHold);
     }
     for (PaymentAuthorization hold : holds) {
       if (hold.status().isActive()) {
-        dismissClaim(order, hold, arrival);
+        dismissUncaptured(order, hold, arrival);
         lifecycle.end(order, hold, isCancelled, arrival);
       }
     }
   }
 
-  private void dismissClaim(Order order, PaymentAuthorization hold, Arrival arrival) {
-    lifecycle
-        .findClaim(order, hold)
-        .ifPresent(claim -> claims.dismissUncaptured(claim, order, arrival));
+  /** Dismisses the unconfirmed payment that was only this hold, which has ended uncaptured. */
+  private void dismissUncaptured(Order order, PaymentAuthorization hold, Arrival arrival) {
+    String paymentId = lifecycle.findUnconfirmedPayment(order, hold).map(Payment::id).orElse(null);
+    if (paymentId != null) {
+      LockedReceipt receipt = locks.lock(paymentId);
+      Payment payment = receipt.payment(paymentId);
+      payment.setConfirmation(PaymentConfirmation.OPEN);
+      allocations.reverse(payment, order, "not-captured", arrival);
+      payment.end(
+          ResolutionAction.DISMISS,
+          Decision.byProvider(payment.provider(), "Its authorization has ended without a capture."),
+          StoredInstant.now());
+      bookkeeper.book(receipt, arrival);
+    }
   }
 
   /**
@@ -163,15 +149,15 @@ public class AuthorizationService {
    *     order's total even if none was reported
    */
   public void linkCapture(
-      PaymentFact paymentFact, String pageId, Instant capturedAt, boolean isPageOfOrder) {
-    Order order = lockEligibleOrder(paymentFact).orElseThrow();
+      PaymentFact money, String pageId, Instant capturedAt, boolean isPageOfOrder) {
+    Order order = lockEligibleOrder(money).orElseThrow();
     List<PaymentAuthorization> holds =
-        matchingHolds(order, new AuthorizationFact(paymentFact, pageId, null));
+        matchingHolds(order, new AuthorizationFact(money, pageId, null));
     if (holds.isEmpty() && isPageOfOrder) {
       PaymentFact heldPayment =
           new PaymentFact(
-              paymentFact.provider(),
-              paymentFact.providerRef(),
+              money.provider(),
+              money.providerRef(),
               order.id(),
               order.totalMinor(),
               order.currency());
@@ -180,48 +166,54 @@ public class AuthorizationService {
     }
     for (PaymentAuthorization hold : holds) {
       if (!hold.is(AuthorizationStatus.CAPTURED)) {
-        hold.setCaptureDetails(paymentFact.providerRef(), capturedAt);
+        hold.setCaptureDetails(money.providerRef(), capturedAt);
         lifecycle
             .findPayment(hold)
-            .filter(payment -> !payment.isUnconfirmedClaim() || payment.hasAmountOf(paymentFact))
+            .filter(payment -> !payment.isUnconfirmed() || payment.hasAmountOf(money))
             .ifPresent(payment -> applyEarlyCapture(order, hold, payment));
       }
     }
   }
 
   /** Handles a capture that was booked before its hold was known, perhaps as an amount mismatch. */
-  private void applyEarlyCapture(Order order, PaymentAuthorization hold, Payment payment) {
-    PaymentFact capture = payment.factFor(order);
+  private void applyEarlyCapture(Order order, PaymentAuthorization hold, Payment found) {
+    PaymentFact capture = found.factFor(order.id());
+    // This may delete a refund that only released the uncaptured amount, so the receipt is booked
+    // in any case.
     lifecycle.markCaptured(order, hold, capture);
-    // That may have deleted a refund, which was really the release of the uncaptured amount.
-    bookkeeper.book(payment.id(), Arrival.byNobody());
-    Receipt receipt = payments.receipts().of(payment.id());
+    LockedReceipt receipt = locks.lock(found.id());
+    Payment payment = receipt.payment(found.id());
     boolean isPartial =
         payment.isFor(order.id()) && AuthorizationLifecycle.isPartialCapture(order, hold, capture);
-    if (isPartial && payment.isAppliedTo(order)) {
-      bookkeeper.removeRelease(hold);
-      allocations.writeOffUncaptured(order, capture.amountMinor());
-    } else if (isPartial
-        && order.isWaiting()
-        && OrderProblem.AMOUNT_MISMATCH.code().equals(payment.reason())
-        && payment
-            .refusalTo(ResolutionAction.APPLY)
-            .or(() -> receipt.refusalToUse(payment.id()))
-            .or(() -> allocations.check(order, capture, AmountRule.ACCEPT_DIFFERENCE))
-            .isEmpty()) {
-      Decision decision =
-          Decision.byProvider(
-              capture.provider(), "It was captured from the order's authorization.");
-      allocations.allocate(
-          receipt,
-          payment,
-          order,
-          AmountRule.ACCEPT_DIFFERENCE,
-          decision,
-          Arrival.byOperator(decision.operator()));
-      bookkeeper.rebook(receipt, Arrival.byNobody());
+    if (isPartial && payment.isAppliedTo(order.id())) {
+      allocations.writeOffUncaptured(receipt, order, hold, capture.amountMinor());
+    } else {
+      receipt.updateStatuses();
+      if (isPartial && wasRejectedOnlyForItsAmount(receipt.current(), payment, order)) {
+        Decision decision =
+            Decision.byProvider(
+                capture.provider(), "It was captured from the order's authorization.");
+        allocations.allocate(
+            receipt,
+            payment,
+            order,
+            AmountRule.ACCEPT_DIFFERENCE,
+            decision,
+            Arrival.byOperator(decision.operator()));
+      }
+      bookkeeper.book(receipt, Arrival.byNobody());
     }
     lifecycle.releaseUnneeded(order);
+  }
+
+  private boolean wasRejectedOnlyForItsAmount(Receipt receipt, Payment payment, Order order) {
+    return order.isWaiting()
+        && PaymentProblem.AMOUNT_MISMATCH.code().equals(payment.reason())
+        && payment.refusalTo(ResolutionAction.APPLY).isEmpty()
+        && receipt.refusalToUse(payment.id()).isEmpty()
+        && allocations
+            .check(order, payment.factFor(order.id()), AmountRule.ACCEPT_DIFFERENCE)
+            .isEmpty();
   }
 
   /** Returns true, and records it, if the reported refund is really the release of a hold. */
@@ -235,23 +227,19 @@ public class AuthorizationService {
   }
 
   /** Records how a hold has ended that no order here tracks, and does nothing for a known hold. */
-  public void endUntracked(PaymentFact paymentFact, AuthorizationStatus finalStatus) {
-    store.addUntracked(paymentFact, finalStatus);
+  public void endUntracked(PaymentFact money, AuthorizationStatus finalStatus) {
+    store.addUntracked(money, finalStatus);
   }
 
   /** Whether the payment's reference belongs to a hold that is not known to have ended. */
-  public boolean hasActiveHold(PaymentFact paymentFact) {
-    return holdOf(paymentFact).filter(hold -> hold.status().isActive()).isPresent();
+  public boolean hasActiveHold(PaymentFact money) {
+    return holdOf(money).filter(hold -> hold.status().isActive()).isPresent();
   }
 
-  private Optional<PaymentAuthorization> holdOf(PaymentFact paymentFact) {
-    return store
-        .findOrderId(paymentFact)
-        .flatMap(id -> orders.lock(TenantScope.ALL, id))
-        .flatMap(
-            order ->
-                lifecycle.holdsOf(order).stream()
-                    .filter(hold -> hold.matches(paymentFact))
-                    .findFirst());
+  private Optional<PaymentAuthorization> holdOf(PaymentFact money) {
+    return store.findOrderId(money).flatMap(orders::lock).stream()
+        .flatMap(order -> lifecycle.holdsOf(order).stream())
+        .filter(hold -> hold.matches(money))
+        .findFirst();
   }
 }

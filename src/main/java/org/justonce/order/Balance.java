@@ -5,9 +5,9 @@ import jakarta.persistence.Embeddable;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
-import org.justonce.order.receipt.OrderBalance;
-import org.justonce.order.value.Adjustment;
-import org.justonce.order.value.OrderDetails;
+import org.justonce.order.command.Adjustment;
+import org.justonce.order.command.OrderDetails;
+import org.justonce.payment.receipt.OrderBalance;
 
 /** The columns in which an order stores its {@link OrderBalance}. */
 @Embeddable

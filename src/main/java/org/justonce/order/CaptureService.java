@@ -7,17 +7,14 @@ import jakarta.transaction.Transactional;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BiConsumer;
+import org.justonce.application.Refusal;
 import org.justonce.application.TenantScope;
-import org.justonce.order.authorization.PaymentAuthorization;
-import org.justonce.order.plan.MoneyAtRisk;
+import org.justonce.order.command.CapturePayment;
 import org.justonce.order.plan.Plan;
-import org.justonce.order.value.Arrival;
-import org.justonce.order.value.AuthorizationSnapshot;
-import org.justonce.order.value.AuthorizationStatus;
-import org.justonce.order.value.CapturePayment;
-import org.justonce.order.value.DuplicateRequest;
-import org.justonce.order.value.OrderProblem;
-import org.justonce.order.value.Refusal;
+import org.justonce.payment.Arrival;
+import org.justonce.payment.hold.AuthorizationSnapshot;
+import org.justonce.payment.hold.AuthorizationStatus;
+import org.justonce.payment.hold.PaymentAuthorization;
 import org.justonce.platform.Outcome;
 import org.justonce.platform.StoredInstant;
 
@@ -32,7 +29,6 @@ public class CaptureService {
 
   private OrderStore orders;
   private AuthorizationLifecycle lifecycle;
-  private PaymentStore payments;
   private Event<Outcome> outcomeMetrics;
 
   /** For the container. */
@@ -40,13 +36,9 @@ public class CaptureService {
 
   @Inject
   CaptureService(
-      OrderStore orders,
-      AuthorizationLifecycle lifecycle,
-      PaymentStore payments,
-      Event<Outcome> outcomeMetrics) {
+      OrderStore orders, AuthorizationLifecycle lifecycle, Event<Outcome> outcomeMetrics) {
     this.orders = orders;
     this.lifecycle = lifecycle;
-    this.payments = payments;
     this.outcomeMetrics = outcomeMetrics;
   }
 
@@ -68,7 +60,7 @@ public class CaptureService {
       TenantScope tenant, String orderId, CapturePayment command, Arrival arrival) {
     Order order = orders.lock(tenant, orderId).orElse(null);
     if (order == null) {
-      return Plan.rejected(Refusal.orderNotFound(orderId), ChangeResult.Refused::new);
+      return Plan.rejected(OrderProblem.notFound(orderId), ChangeResult.Refused::new);
     }
     PaymentAuthorization hold =
         lifecycle.holdsOf(order).stream().filter(order::isCurrentHold).findFirst().orElse(null);
@@ -81,7 +73,7 @@ public class CaptureService {
       return Plan.repeated(
           () -> {
             outcomeMetrics.fire(DuplicateRequest.CAPTURE_ALREADY_REQUESTED);
-            return new ChangeResult.Changed(OrderView.of(order, payments.of(order)), true);
+            return new ChangeResult.Changed(orders.view(order), true);
           });
     }
     if (captureMinor > heldMinor) {
@@ -104,15 +96,11 @@ public class CaptureService {
     }
     long uncapturedMinor = heldMinor - captureMinor;
     return Plan.of(
-        MoneyAtRisk.onOrders(
-            List.of(order.effectOf(captureMinor, uncapturedMinor)),
-            captureMinor,
-            uncapturedMinor,
-            order.currency()),
+        order.riskOf(order.effectOf(captureMinor, uncapturedMinor), captureMinor, uncapturedMinor),
         () -> {
           lifecycle.requestCapture(order, hold, captureMinor, arrival);
           orders.flush();
-          return new ChangeResult.Changed(OrderView.of(order, payments.of(order)), false);
+          return new ChangeResult.Changed(orders.view(order), false);
         });
   }
 
@@ -127,7 +115,7 @@ public class CaptureService {
 
   /** The holds of an order at a provider that have not ended, oldest first. */
   public List<AuthorizationSnapshot> activeHolds(String orderId, String provider) {
-    return orders.lock(TenantScope.ALL, orderId).map(lifecycle::holdsOf).orElse(List.of()).stream()
+    return orders.lock(orderId).map(lifecycle::holdsOf).orElse(List.of()).stream()
         .filter(hold -> hold.status().isActive() && hold.asPayment().provider().equals(provider))
         .map(PaymentAuthorization::snapshot)
         .toList();
@@ -193,7 +181,7 @@ public class CaptureService {
   }
 
   private Order lock(String orderId) {
-    return orders.lock(TenantScope.ALL, orderId).orElseThrow();
+    return orders.lock(orderId).orElseThrow();
   }
 
   private PaymentAuthorization find(Order order, AuthorizationSnapshot snapshot) {

@@ -8,12 +8,10 @@ import jakarta.transaction.Transactional;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.justonce.application.Refusal;
 import org.justonce.application.TenantScope;
-import org.justonce.order.value.Arrival;
-import org.justonce.order.value.Deadlines;
-import org.justonce.order.value.ExtendOrder;
-import org.justonce.order.value.HistoryNote;
-import org.justonce.order.value.Refusal;
+import org.justonce.order.command.ExtendOrder;
+import org.justonce.payment.Arrival;
 import org.justonce.platform.FieldError;
 import org.justonce.platform.StoredInstant;
 
@@ -24,18 +22,15 @@ public class DeadlineService {
 
   private OrderStore orders;
   private OrderPlacement placement;
-  private PaymentStore payments;
   private OrderHistory history;
 
   /** For the container. */
   public DeadlineService() {}
 
   @Inject
-  DeadlineService(
-      OrderStore orders, OrderPlacement placement, PaymentStore payments, OrderHistory history) {
+  DeadlineService(OrderStore orders, OrderPlacement placement, OrderHistory history) {
     this.orders = orders;
     this.placement = placement;
-    this.payments = payments;
     this.history = history;
   }
 
@@ -49,7 +44,7 @@ public class DeadlineService {
       TenantScope tenant, String orderId, ExtendOrder command, Arrival arrival) {
     Order order = orders.lock(tenant, orderId).orElse(null);
     Optional<Refusal> refusal =
-        order == null ? Optional.of(Refusal.orderNotFound(orderId)) : order.refusalUnlessWaiting();
+        order == null ? Optional.of(OrderProblem.notFound(orderId)) : order.refusalUnlessWaiting();
     if (refusal.isPresent()) {
       return new ChangeResult.Refused(refusal.get());
     }
@@ -59,11 +54,10 @@ public class DeadlineService {
     }
     boolean hasChanged = order.deadlines().reschedule(command.dueAt(), command.expiresAt());
     if (hasChanged) {
-      history.noted(
-          order.id(), new HistoryNote("extended", null, null, null, arrival), StoredInstant.now());
+      history.noted(order.id(), new HistoryNote("extended", null, null, null, arrival));
       orders.flush();
     }
-    return new ChangeResult.Changed(OrderView.of(order, payments.of(order)), !hasChanged);
+    return new ChangeResult.Changed(orders.view(order), !hasChanged);
   }
 
   private List<FieldError> validate(Order order, ExtendOrder command) {
@@ -102,9 +96,6 @@ public class DeadlineService {
                 .add("dueMinor", order.dueMinor()),
             now));
     history.noted(
-        order.id(),
-        new HistoryNote(
-            "overdue", null, null, order.dueMinor(), order.currency(), null, Arrival.byNobody()),
-        now);
+        order.id(), HistoryNote.of("overdue", order, order.dueMinor(), null, Arrival.byNobody()));
   }
 }

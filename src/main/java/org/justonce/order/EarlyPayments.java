@@ -1,19 +1,22 @@
 package org.justonce.order;
 
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import java.sql.Timestamp;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import org.justonce.application.TenantScope;
+import org.justonce.application.Refusal;
+import org.justonce.application.job.JobSchedule;
 import org.justonce.order.id.OrderIds;
-import org.justonce.order.receipt.Receipt;
-import org.justonce.order.value.AmountRule;
-import org.justonce.order.value.Arrival;
-import org.justonce.order.value.Decision;
-import org.justonce.order.value.Refusal;
+import org.justonce.payment.AmountRule;
+import org.justonce.payment.Arrival;
+import org.justonce.payment.Decision;
+import org.justonce.payment.Payment;
+import org.justonce.payment.receipt.LockedReceipt;
 import org.justonce.platform.Database;
 import org.justonce.platform.StoredInstant;
 
@@ -34,7 +37,6 @@ public class EarlyPayments {
   private static final Duration SEARCHED_PERIOD = Duration.ofHours(1);
 
   private OrderStore orders;
-  private PaymentStore payments;
   private ReceiptLocks locks;
   private Allocations allocations;
   private ReceiptBookkeeper bookkeeper;
@@ -46,17 +48,21 @@ public class EarlyPayments {
   @Inject
   EarlyPayments(
       OrderStore orders,
-      PaymentStore payments,
       ReceiptLocks locks,
       Allocations allocations,
       ReceiptBookkeeper bookkeeper,
       Database database) {
     this.orders = orders;
-    this.payments = payments;
     this.locks = locks;
     this.allocations = allocations;
     this.bookkeeper = bookkeeper;
     this.database = database;
+  }
+
+  /** The job calls this bean through its proxy, so that each call has its own transaction. */
+  static void schedule(@Observes JobSchedule jobs, EarlyPayments bean) {
+    jobs.forEach(
+        Duration.ofSeconds(5), "Search for early payments", bean::findOrders, bean::applyTo);
   }
 
   /**
@@ -88,7 +94,7 @@ public class EarlyPayments {
    * <p>Transaction: required.
    */
   public void applyTo(String orderId) {
-    orders.lock(TenantScope.ALL, orderId).ifPresent(this::applyTo);
+    orders.lock(orderId).ifPresent(this::applyTo);
   }
 
   private void applyTo(Order order) {
@@ -99,19 +105,19 @@ public class EarlyPayments {
             row -> row.getString(1),
             order.id(),
             OrderIds.lastAttempt(order.id()));
-    locks.lock(paymentIds, List.of());
-    paymentIds.forEach(id -> apply(payments.lock(id).orElseThrow(), order));
+    Map<String, LockedReceipt> receipts = locks.lock(paymentIds, List.of());
+    paymentIds.forEach(id -> apply(receipts.get(id), id, order));
   }
 
-  private void apply(Payment payment, Order order) {
-    Receipt receipt = payments.receipts().of(payment.id());
-    if (!payment.isUndecided() || !receipt.requests().isEmpty()) {
+  private void apply(LockedReceipt receipt, String paymentId, Order order) {
+    Payment payment = receipt.payment(paymentId);
+    if (!payment.isUndecided() || !receipt.current().requests().isEmpty()) {
       return;
     }
     Arrival arrival = new Arrival(payment.door(), null, null);
     Optional<Refusal> rejection =
         allocations
-            .check(order, payment.factFor(order), AmountRule.MUST_FIT)
+            .check(order, payment.factFor(order.id()), AmountRule.MUST_FIT)
             .or(order::refusalUnlessWaiting);
     if (rejection.isEmpty()) {
       payment.clearResolution();
@@ -120,6 +126,6 @@ public class EarlyPayments {
     } else if (payment.isFor(order.id())) {
       payment.reject(rejection.get().problem());
     }
-    bookkeeper.rebook(receipt, arrival);
+    bookkeeper.book(receipt, arrival);
   }
 }

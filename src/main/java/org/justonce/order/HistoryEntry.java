@@ -11,8 +11,8 @@ import java.io.Serializable;
 import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.Objects;
-import org.justonce.order.value.Door;
-import org.justonce.order.value.PaymentFact;
+import org.justonce.payment.Door;
+import org.justonce.payment.PaymentFact;
 import org.justonce.platform.SqlChange;
 
 /** Something that happened to an order after it was placed. Written once. */
@@ -25,7 +25,9 @@ public class HistoryEntry {
   public enum Type {
     /** Somebody tried to pay it; the outcome says how that ended. */
     PAYMENT_ATTEMPT,
-    /** An operator decided about an unapplied payment that claims it, or applied one to it. */
+    /**
+     * An operator decided about an unapplied payment that was meant for it, or applied one to it.
+     */
     RESOLUTION,
     /** Its client or an operator gave it up. */
     CANCELLED,

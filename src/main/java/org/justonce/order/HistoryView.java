@@ -7,7 +7,7 @@ import jakarta.json.JsonObjectBuilder;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import org.justonce.order.value.Door;
+import org.justonce.payment.Door;
 
 /**
  * An entry of an order's history, as the API and the console show it. The fields after {@code at}

@@ -27,21 +27,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.justonce.order.authorization.AuthorizationView;
-import org.justonce.order.authorization.OrderAuthorization;
-import org.justonce.order.authorization.PaymentAuthorization;
+import org.justonce.application.Refusal;
+import org.justonce.order.command.Adjustment;
+import org.justonce.order.command.OrderDetails;
+import org.justonce.order.command.PlaceOrder;
+import org.justonce.order.plan.MoneyAtRisk;
 import org.justonce.order.plan.OrderEffect;
-import org.justonce.order.receipt.OrderBalance;
-import org.justonce.order.receipt.Receivable;
-import org.justonce.order.value.Adjustment;
-import org.justonce.order.value.AmountRule;
-import org.justonce.order.value.Deadlines;
-import org.justonce.order.value.OrderDetails;
-import org.justonce.order.value.OrderProblem;
-import org.justonce.order.value.OrderStatus;
-import org.justonce.order.value.PaymentFact;
-import org.justonce.order.value.PlaceOrder;
-import org.justonce.order.value.Refusal;
+import org.justonce.payment.AmountRule;
+import org.justonce.payment.Door;
+import org.justonce.payment.PaymentFact;
+import org.justonce.payment.PaymentProblem;
+import org.justonce.payment.hold.AuthorizationView;
+import org.justonce.payment.hold.PaymentAuthorization;
+import org.justonce.payment.receipt.OrderBalance;
 import org.justonce.platform.SqlChange;
 
 /**
@@ -274,22 +272,25 @@ public class Order {
    * owed or has written off.
    */
   Optional<Refusal> refusalToAllocate(PaymentFact fact, AmountRule rule) {
-    Receivable receivable =
-        new Receivable(status, amounts(), balance.allowsPartialPayments(), isManualCapture());
-    if (!receivable.isOpenFor(fact.amountMinor())) {
-      return Optional.of(conflict());
-    }
-    return receivable.fits(fact.amountMinor(), rule) && fact.currency().equals(currency())
-        ? Optional.empty()
-        : Optional.of(amountMismatch());
+    return switch (PaymentCase.ofNew(this, fact, rule, Door.OPERATOR)) {
+      case NEW_AND_FITTING -> Optional.empty();
+      case WRONG_AMOUNT -> Optional.of(amountMismatch());
+      default -> Optional.of(stateConflict());
+    };
+  }
+
+  Receivable receivable() {
+    return new Receivable(status, amounts(), balance.allowsPartialPayments(), isManualCapture());
   }
 
   /** Why the order takes no payment of any amount; empty if it waits for one. */
   Optional<Refusal> refusalUnlessWaiting() {
-    return status == OrderStatus.INVENTORY_RESERVED ? Optional.empty() : Optional.of(conflict());
+    return status == OrderStatus.INVENTORY_RESERVED
+        ? Optional.empty()
+        : Optional.of(stateConflict());
   }
 
-  private Refusal conflict() {
+  Refusal stateConflict() {
     return new Refusal(OrderProblem.ORDER_STATE_CONFLICT, "The order is " + status + ".");
   }
 
@@ -297,7 +298,7 @@ public class Order {
   Refusal amountMismatch() {
     long outstandingMinor = dueMinor() + owedMinor();
     return new Refusal(
-        OrderProblem.AMOUNT_MISMATCH,
+        PaymentProblem.AMOUNT_MISMATCH,
         balance.allowsPartialPayments()
                 || (outstandingMinor > 0 && outstandingMinor != totalMinor())
             ? "The amount due is " + outstandingMinor + " " + currency() + " in minor units."
@@ -334,6 +335,11 @@ public class Order {
     return effectOf(paymentMinor, amounts().writeOffFor(paymentMinor, rule));
   }
 
+  /** The risk of an operator's decision that concerns only this order. */
+  public MoneyAtRisk riskOf(OrderEffect effect, long amountMinor, long atRiskMinor) {
+    return MoneyAtRisk.onOrders(List.of(effect), amountMinor, atRiskMinor, currency());
+  }
+
   public OrderBalance amounts() {
     return balance.amounts(status == OrderStatus.PAID);
   }
@@ -358,14 +364,14 @@ public class Order {
 
   /** Why the order cannot be refunded; empty if it is paid. */
   public Optional<Refusal> refusalToRefund() {
-    return status == OrderStatus.PAID ? Optional.empty() : Optional.of(conflict());
+    return status == OrderStatus.PAID ? Optional.empty() : Optional.of(stateConflict());
   }
 
   /** Why the order cannot be cancelled; empty if it can, or already is. */
   Optional<Refusal> refusalToCancel() {
     return switch (status) {
       case INVENTORY_RESERVED, CANCELLED -> Optional.empty();
-      case PAID, EXPIRED -> Optional.of(conflict());
+      case PAID, EXPIRED -> Optional.of(stateConflict());
     };
   }
 
@@ -458,7 +464,7 @@ public class Order {
     return reference;
   }
 
-  void eraseMetadata() {
+  public void eraseMetadata() {
     metadata = metadata == null ? null : ERASED;
   }
 

@@ -5,9 +5,9 @@ import static org.justonce.platform.SharedJson.JSON;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.time.Instant;
-import org.justonce.order.id.EventIds;
+import org.justonce.order.event.EventIds;
 import org.justonce.order.id.OrderIds;
-import org.justonce.order.value.PaymentReversalFact;
+import org.justonce.payment.reversal.PaymentReversalFact;
 
 /**
  * An event as subscribers receive it. Its data shows the order as it was when the event was

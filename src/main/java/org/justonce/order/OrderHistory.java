@@ -1,16 +1,17 @@
 package org.justonce.order;
 
+import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
-import jakarta.persistence.PersistenceContext;
 import java.time.Instant;
 import java.util.Optional;
-import org.justonce.order.value.Arrival;
-import org.justonce.order.value.Decision;
-import org.justonce.order.value.Door;
-import org.justonce.order.value.HistoryNote;
-import org.justonce.order.value.PaymentFact;
-import org.justonce.order.value.Refusal;
+import org.justonce.application.Refusal;
+import org.justonce.payment.Arrival;
+import org.justonce.payment.Decision;
+import org.justonce.payment.Door;
+import org.justonce.payment.Payment;
+import org.justonce.payment.PaymentFact;
 import org.justonce.platform.Identifiers;
+import org.justonce.platform.LayersUnit;
 import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.SqlChange;
 import org.justonce.platform.StoredInstant;
@@ -20,17 +21,10 @@ import org.justonce.platform.StoredInstant;
  * it happens. That an order was placed stands in the order itself.
  */
 @NodeSingleton
-public class OrderHistory {
+public record OrderHistory(@LayersUnit EntityManager entityManager) {
 
-  @PersistenceContext(unitName = "justonce")
-  private EntityManager entityManager;
-
-  /** For the container. */
-  OrderHistory() {}
-
-  OrderHistory(EntityManager entityManager) {
-    this.entityManager = entityManager;
-  }
+  @Inject
+  public OrderHistory {}
 
   public void attempted(
       String orderId, PaymentFact fact, Arrival arrival, PaymentResult result, Instant now) {
@@ -101,7 +95,7 @@ public class OrderHistory {
             .withNote(decision.note());
     entityManager.persist(
         payment.isReadable()
-            ? entry.withFact(payment.factFor(order))
+            ? entry.withFact(payment.factFor(order.id()))
             : entry.withProvider(payment.provider()));
   }
 
@@ -109,19 +103,13 @@ public class OrderHistory {
     entityManager.persist(new OrderNote(orderId, note, now));
   }
 
+  public void noted(String orderId, HistoryNote note) {
+    noted(orderId, note, StoredInstant.now());
+  }
+
   /** Notes a correction of one of the order's payments. */
-  public void noted(Order order, String type, Payment payment, long amountMinor, Arrival arrival) {
-    noted(
-        order.id(),
-        new HistoryNote(
-            type,
-            payment.provider(),
-            payment.providerRef(),
-            amountMinor,
-            payment.currency(),
-            null,
-            arrival),
-        StoredInstant.now());
+  void noted(Order order, String type, Payment payment, long amountMinor, Arrival arrival) {
+    noted(order.id(), HistoryNote.of(type, payment.factFor(order.id()), amountMinor, arrival));
   }
 
   /** Whether the same was noted before, however it came to be known. */

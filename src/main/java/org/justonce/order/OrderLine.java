@@ -12,7 +12,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Objects;
 import org.justonce.catalogue.Product;
-import org.justonce.order.value.PlaceOrder;
+import org.justonce.order.command.PlaceOrder;
 import org.justonce.platform.SqlChange;
 
 /** One line of an order, at the price of the moment when it was placed. Never changes. */

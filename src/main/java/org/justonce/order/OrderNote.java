@@ -8,8 +8,7 @@ import jakarta.persistence.Id;
 import jakarta.persistence.IdClass;
 import jakarta.persistence.Table;
 import java.time.Instant;
-import org.justonce.order.value.Door;
-import org.justonce.order.value.HistoryNote;
+import org.justonce.payment.Door;
 import org.justonce.platform.Identifiers;
 
 /** An immutable history entry of an order, such as a refund, dispute, capture or extension. */

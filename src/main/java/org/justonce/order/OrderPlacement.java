@@ -9,17 +9,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.justonce.application.Configured;
-import org.justonce.application.TenantScope;
+import org.justonce.application.Refusal;
 import org.justonce.catalogue.CatalogueProblem;
 import org.justonce.catalogue.Inventory;
 import org.justonce.catalogue.Product;
 import org.justonce.catalogue.ProductTurns;
+import org.justonce.order.command.PlaceOrder;
 import org.justonce.order.reference.OrderReference;
 import org.justonce.order.reference.OrderReferenceStore;
-import org.justonce.order.value.Deadlines;
-import org.justonce.order.value.OrderProblem;
-import org.justonce.order.value.PlaceOrder;
-import org.justonce.order.value.Refusal;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.FieldError;
 import org.justonce.platform.Identifiers;
@@ -138,7 +135,7 @@ class OrderPlacement {
    */
   private Optional<Draft> placedBefore(PlaceOrder command, OrderReference known) {
     return orders
-        .lock(TenantScope.ALL, known.orderId())
+        .lock(known.orderId())
         .filter(Order::isLive)
         .map(order -> placedBefore(command, order));
   }

@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import javax.sql.DataSource;
+import org.justonce.payment.Payment;
 import org.justonce.platform.LayersUnit;
 import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.SqlQuery;

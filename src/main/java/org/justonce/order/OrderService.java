@@ -12,19 +12,14 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.justonce.application.OutageInterceptor;
+import org.justonce.application.Refusal;
 import org.justonce.application.TenantScope;
+import org.justonce.order.command.PlaceOrder;
 import org.justonce.order.plan.Plan;
-import org.justonce.order.value.AmountRule;
-import org.justonce.order.value.Arrival;
-import org.justonce.order.value.DueResult;
-import org.justonce.order.value.DuplicateRequest;
-import org.justonce.order.value.HistoryNote;
-import org.justonce.order.value.OrderProblem;
-import org.justonce.order.value.PaymentFact;
-import org.justonce.order.value.PaymentOutcome;
-import org.justonce.order.value.PlaceOrder;
-import org.justonce.order.value.ProviderWait;
-import org.justonce.order.value.Refusal;
+import org.justonce.payment.AmountRule;
+import org.justonce.payment.Arrival;
+import org.justonce.payment.PaymentFact;
+import org.justonce.payment.PaymentOutcome;
 import org.justonce.platform.Outcome;
 import org.justonce.platform.StoredInstant;
 
@@ -46,7 +41,7 @@ public class OrderService {
   private OrderSettlement settlement;
   private EarlyPayments earlyPayments;
   private Reservations reservations;
-  private PaymentStore payments;
+  private UnappliedPayments unapplied;
   private OrderTermination ending;
   private OrderHistory history;
   private Event<Outcome> outcomes;
@@ -61,7 +56,7 @@ public class OrderService {
       OrderSettlement settlement,
       EarlyPayments earlyPayments,
       Reservations reservations,
-      PaymentStore payments,
+      UnappliedPayments unapplied,
       OrderTermination ending,
       OrderHistory history,
       Event<Outcome> outcomes) {
@@ -70,7 +65,7 @@ public class OrderService {
     this.settlement = settlement;
     this.earlyPayments = earlyPayments;
     this.reservations = reservations;
-    this.payments = payments;
+    this.unapplied = unapplied;
     this.ending = ending;
     this.history = history;
     this.outcomes = outcomes;
@@ -110,7 +105,7 @@ public class OrderService {
     if (draft instanceof OrderPlacement.Draft.Known known) {
       Order order = known.order();
       outcomes.fire(DuplicateRequest.ALREADY_PLACED);
-      return new PlaceResult.PlacedBefore(OrderView.of(order, payments.of(order)));
+      return new PlaceResult.PlacedBefore(orders.view(order));
     }
     OrderPlacement.Draft.Accepted accepted = (OrderPlacement.Draft.Accepted) draft;
     Order order = accepted.order();
@@ -124,7 +119,7 @@ public class OrderService {
       orders.add(newOrder);
       earlyPayments.applyTo(order.id());
       Order stored = orders.find(TenantScope.ALL, order.id()).orElseThrow();
-      return new PlaceResult.Placed(OrderView.of(stored, payments.of(stored)));
+      return new PlaceResult.Placed(orders.view(stored));
     }
     store.accept(newOrder);
     return new PlaceResult.Placed(OrderView.of(order, List.of()));
@@ -139,9 +134,19 @@ public class OrderService {
    * provider_ref): a repeated report changes nothing, and gets {@code AlreadyPaid}. A second unique
    * index, on (provider, provider_ref), keeps one payment from paying two orders.
    *
-   * <p>The first of these checks decides: the payment was applied to this order before; it is
-   * recorded for something else; the order's state; amount and currency. Every attempt is noted in
-   * the order's history.
+   * <p>{@link PaymentCase} lists the cases, and {@link OrderSettlement#decide} is the table of
+   * their results:
+   *
+   * <ul>
+   *   <li>new and fitting: {@code Applied}
+   *   <li>repeated: {@code AlreadyPaid}
+   *   <li>the order is paid under another reference, cancelled or expired: 409 {@code
+   *       order-state-conflict}
+   *   <li>the reference is used elsewhere: 409 {@code payment-reference-used}
+   *   <li>wrong amount or currency: 422 {@code amount-mismatch}
+   * </ul>
+   *
+   * <p>Every attempt is noted in the order's history.
    *
    * <p>Transaction: required.
    *
@@ -156,12 +161,11 @@ public class OrderService {
 
   private PaymentResult markPaid(
       TenantScope tenant, PaymentFact fact, Arrival arrival, AmountRule rule) {
-    Optional<Order> order = orders.lock(tenant, fact.orderId());
-    Instant now = StoredInstant.now();
     PaymentResult result =
-        order
-            .map(found -> settlement.settle(found, fact, arrival, rule, now))
-            .orElseGet(() -> settlement.rejectUnknownOrder(fact, arrival, now));
+        orders
+            .lock(tenant, fact.orderId())
+            .map(order -> settlement.settle(order, fact, arrival, rule))
+            .orElseGet(() -> unapplied.rejectUnknownOrder(fact, arrival));
     outcomes.fire(result.outcome(arrival.door()));
     return result;
   }
@@ -172,10 +176,10 @@ public class OrderService {
   public Plan<PaymentResult> planPayment(PaymentFact fact, AmountRule rule, Arrival arrival) {
     Supplier<PaymentResult> execution = () -> markPaid(TenantScope.ALL, fact, arrival, rule);
     return orders
-        .lock(TenantScope.ALL, fact.orderId())
-        .map(order -> settlement.plan(order, fact, rule, execution))
+        .lock(fact.orderId())
+        .map(order -> settlement.plan(order, fact, rule, arrival, execution))
         .orElseGet(
-            () -> Plan.rejected(Refusal.orderNotFound(fact.orderId()), same -> execution.get()));
+            () -> Plan.rejected(OrderProblem.notFound(fact.orderId()), same -> execution.get()));
   }
 
   /**
@@ -184,11 +188,10 @@ public class OrderService {
    *
    * <p>Transaction: required. It first locks the order that the event names, waiting if necessary.
    *
-   * @param claimedOrderId the order id in the event, up to 255 characters; null for none
+   * @param intendedOrderId the order id in the event, up to 255 characters; null for none
    */
-  public void recordUnreadable(String provider, String claimedOrderId, Arrival arrival) {
-    settlement.recordUnreadable(
-        provider, claimedOrderId, orders.lock(TenantScope.ALL, claimedOrderId), arrival);
+  public void recordUnreadable(String provider, String intendedOrderId, Arrival arrival) {
+    unapplied.recordUnreadable(provider, intendedOrderId, arrival);
     outcomes.fire(PaymentOutcome.UNAPPLIED);
   }
 
@@ -237,8 +240,8 @@ public class OrderService {
    * @return whether there is such an order
    */
   public boolean addNote(String orderId, HistoryNote note) {
-    Optional<Order> found = orders.lock(TenantScope.ALL, orderId);
-    found.ifPresent(order -> history.noted(order.id(), note, StoredInstant.now()));
+    Optional<Order> found = orders.lock(orderId);
+    found.ifPresent(order -> history.noted(order.id(), note));
     return found.isPresent();
   }
 
@@ -251,7 +254,7 @@ public class OrderService {
   public DueResult lockDue(TenantScope tenant, String orderId) {
     Optional<Order> found = orders.lock(tenant, orderId);
     if (found.isEmpty()) {
-      return new DueResult.Refused(Refusal.orderNotFound(orderId));
+      return new DueResult.Refused(OrderProblem.notFound(orderId));
     }
     Order order = found.get();
     if (order.isHeld()) {
@@ -278,7 +281,7 @@ public class OrderService {
    */
   public void awaitProvider(String orderId, ProviderWait wait) {
     orders
-        .lock(TenantScope.ALL, orderId)
+        .lock(orderId)
         .filter(Order::isWaiting)
         .ifPresent(order -> order.deadlines().setProviderWait(wait));
     orders.flush();
@@ -302,7 +305,7 @@ public class OrderService {
     return orders
         .lock(tenant, orderId)
         .map(order -> ending.planCancellation(order, arrival))
-        .orElseGet(() -> Plan.rejected(Refusal.orderNotFound(orderId), ChangeResult.Refused::new));
+        .orElseGet(() -> Plan.rejected(OrderProblem.notFound(orderId), ChangeResult.Refused::new));
   }
 
   /**

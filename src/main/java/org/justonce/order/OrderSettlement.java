@@ -7,294 +7,248 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.justonce.application.TenantScope;
-import org.justonce.order.authorization.PaymentAuthorization;
-import org.justonce.order.journal.Journal;
-import org.justonce.order.plan.MoneyAtRisk;
+import org.justonce.accounting.journal.Journal;
+import org.justonce.application.Refusal;
+import org.justonce.order.PaymentResult.Refused;
 import org.justonce.order.plan.OrderEffect;
 import org.justonce.order.plan.Plan;
-import org.justonce.order.receipt.Receipt;
-import org.justonce.order.value.AmountRule;
-import org.justonce.order.value.Arrival;
-import org.justonce.order.value.Decision;
-import org.justonce.order.value.Door;
-import org.justonce.order.value.OrderProblem;
-import org.justonce.order.value.PaymentFact;
-import org.justonce.order.value.ProviderTenants;
-import org.justonce.order.value.Refusal;
+import org.justonce.payment.AmountRule;
+import org.justonce.payment.Arrival;
+import org.justonce.payment.Decision;
+import org.justonce.payment.Door;
+import org.justonce.payment.Payment;
+import org.justonce.payment.PaymentFact;
+import org.justonce.payment.PaymentProblem;
+import org.justonce.payment.PaymentStore;
+import org.justonce.payment.ProviderTenants;
+import org.justonce.payment.hold.PaymentAuthorization;
+import org.justonce.payment.receipt.LockedReceipt;
+import org.justonce.payment.receipt.Receipt;
 import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.SqlChange;
 import org.justonce.platform.StoredInstant;
 
 /**
- * Applies a reported payment to its order, or records it as unapplied (left for an operator). All
- * methods join the caller's transaction, which has locked the order.
+ * Decides what a reported payment does to its order; {@link #decide} is the table of all cases. Its
+ * methods join the transaction of {@link OrderService#markPaid}, which has locked the order.
  */
 @NodeSingleton
-class OrderSettlement {
+record OrderSettlement(
+    OrderStore orders,
+    PaymentStore payments,
+    ReceiptLocks locks,
+    Allocations allocations,
+    ReceiptBookkeeper bookkeeper,
+    AuthorizationLifecycle holds,
+    UnappliedPayments unapplied,
+    OrderHistory history,
+    ProviderTenants providerTenants) {
 
-  private final OrderStore orders;
-  private final PaymentStore payments;
-  private final Allocations allocations;
-  private final Claims claims;
-  private final ReceiptBookkeeper bookkeeper;
-  private final OrderHistory history;
-  private final AuthorizationLifecycle authorizations;
-  private final ProviderTenants providerTenants;
+  /** A reported payment, and the order's hold that it captures, if any. */
+  private record Attempt(
+      Order order,
+      PaymentFact fact,
+      AmountRule requestedRule,
+      Arrival arrival,
+      PaymentAuthorization capturedHold) {
 
-  @Inject
-  OrderSettlement(
-      OrderStore orders,
-      PaymentStore payments,
-      Allocations allocations,
-      Claims claims,
-      ReceiptBookkeeper bookkeeper,
-      OrderHistory history,
-      AuthorizationLifecycle authorizations,
-      ProviderTenants providerTenants) {
-    this.orders = orders;
-    this.payments = payments;
-    this.allocations = allocations;
-    this.claims = claims;
-    this.bookkeeper = bookkeeper;
-    this.history = history;
-    this.authorizations = authorizations;
-    this.providerTenants = providerTenants;
+    boolean isPartialCapture() {
+      return capturedHold != null
+          && AuthorizationLifecycle.isPartialCapture(order, capturedHold, fact);
+    }
+
+    /** A partial capture settles its order too. */
+    AmountRule rule() {
+      return isPartialCapture() ? AmountRule.ACCEPT_DIFFERENCE : requestedRule;
+    }
   }
 
-  /** Applies or rejects a payment. A duplicate is looked up only if no payment row was inserted. */
-  PaymentResult settle(
-      Order order, PaymentFact fact, Arrival arrival, AmountRule requestedRule, Instant now) {
-    Optional<PaymentAuthorization> capturedHold =
-        isFromProvider(arrival.door())
-            ? authorizations.recordCapture(order, fact)
-            : Optional.empty();
-    boolean isPartialCapture =
-        capturedHold
-            .filter(hold -> AuthorizationLifecycle.isPartialCapture(order, hold, fact))
-            .isPresent();
-    AmountRule rule = isPartialCapture ? AmountRule.ACCEPT_DIFFERENCE : requestedRule;
-    Optional<Refusal> rejection = check(order, fact, rule, arrival.door());
-    Optional<PaymentResult> applied =
-        rejection.isPresent()
-            ? Optional.empty()
-            : payments
-                .recordNew(fact, arrival.door(), now)
-                .map(recorded -> apply(order, fact, recorded, rule, arrival, now))
-                .or(() -> applyWaitingPayment(order, fact, rule, arrival));
-    if (applied.isPresent()) {
-      return applied.get();
+  /**
+   * The case of an attempt.
+   *
+   * @param payment the row that has the attempt's provider and reference; null for none
+   * @param hasReversals whether a new payment's refund or dispute was reported before it
+   */
+  private record Verdict(PaymentCase paymentCase, Payment payment, boolean hasReversals) {}
+
+  @Inject
+  OrderSettlement {}
+
+  /** Applies or rejects a payment, and notes the attempt in the order's history. */
+  PaymentResult settle(Order order, PaymentFact fact, Arrival arrival, AmountRule rule) {
+    PaymentAuthorization capturedHold = holds.recordCapture(order, fact, arrival.door());
+    Attempt attempt = new Attempt(order, fact, rule, arrival, capturedHold);
+    PaymentCase caseIfNew = caseIfNew(attempt);
+    Verdict verdict = insertOrLookUp(attempt, caseIfNew);
+    PaymentResult result = decide(attempt, verdict);
+    if (result instanceof PaymentResult.Applied) {
+      return result;
     }
-    Optional<Payment> claimOfHold =
-        capturedHold.flatMap(hold -> authorizations.findClaim(order, hold));
-    PaymentResult result =
-        recordIfUnapplied(
-            resultIfNotApplied(order, fact, rejection, arrival.door()),
-            fact,
-            order,
-            claimOfHold,
-            arrival,
-            now);
-    if (isFromProvider(arrival.door()) && result instanceof PaymentResult.Refused) {
-      rejection.ifPresent(refusal -> claims.confirmDiscarded(fact, refusal));
+
+    // Unapplied money under this reference may be this order's.
+    Optional<LockedReceipt> waiting = lockWaitingPayment(attempt, caseIfNew, verdict);
+    if (waiting.isPresent()) {
+      return applyWaitingPayment(attempt, waiting.get(), verdict.payment().id());
     }
-    if (isPartialCapture && claimOfHold.isPresent()) {
-      capturedHold.ifPresent(bookkeeper::removeRelease);
-      allocations.writeOffUncaptured(order, fact.amountMinor());
+    if (arrival.door().keepsRefused()) {
+      result = keepReport(attempt, caseIfNew, result);
     }
-    history.attempted(order.id(), fact, arrival, result, now);
+    history.attempted(order.id(), fact, arrival, result, StoredInstant.now());
     return result;
+  }
+
+  /** The result of each case. Only the first changes anything. */
+  private PaymentResult decide(Attempt attempt, Verdict verdict) {
+    Order order = attempt.order();
+    PaymentFact fact = attempt.fact();
+    Door channel = attempt.arrival().door();
+    return switch (verdict.paymentCase()) {
+      case NEW_AND_FITTING -> apply(attempt, verdict);
+      case REPEATED -> alreadyPaid(order, verdict, null);
+      case PAID_BY_ANOTHER_REFERENCE -> new Refused(order.stateConflict());
+      case REFERENCE_USED_ELSEWHERE -> new Refused(PaymentProblem.referenceUsed());
+      case WRONG_STATE -> new Refused(order.stateConflict());
+      case WRONG_AMOUNT -> new Refused(order.amountMismatch());
+      case REPEATED_WITH_OTHER_AMOUNT ->
+          channel.keepsRefused()
+              ? alreadyPaid(order, verdict, order.amountMismatch())
+              : new Refused(order.amountMismatch());
+      case WRONG_PROVIDER ->
+          new Refused(providerTenants.rejectionFor(fact.provider(), order.tenant()).orElseThrow());
+      case ONLY_HELD -> new Refused(holds.rejectIfUncaptured(order, fact, channel).orElseThrow());
+    };
+  }
+
+  /** The case that the payment would be if its reference were new. */
+  private PaymentCase caseIfNew(Attempt attempt) {
+    Order order = attempt.order();
+    Door channel = attempt.arrival().door();
+    if (providerTenants.rejectionFor(attempt.fact().provider(), order.tenant()).isPresent()) {
+      return PaymentCase.WRONG_PROVIDER;
+    }
+    if (holds.rejectIfUncaptured(order, attempt.fact(), channel).isPresent()) {
+      return PaymentCase.ONLY_HELD;
+    }
+    if (order.isWaiting() || channel == Door.OPERATOR) {
+      bookkeeper.refreshBalance(order);
+    }
+    return PaymentCase.ofNew(order, attempt.fact(), attempt.rule(), channel);
+  }
+
+  /** Inserts a payment that fits. The unique indexes tell whether it is new, without a lookup. */
+  private Verdict insertOrLookUp(Attempt attempt, PaymentCase caseIfNew) {
+    if (caseIfNew != PaymentCase.NEW_AND_FITTING) {
+      return lookUp(attempt, caseIfNew);
+    }
+    Instant now = StoredInstant.now();
+    return payments
+        .tryInsertApplied(attempt.fact(), attempt.arrival().door(), now)
+        .map(added -> new Verdict(caseIfNew, added.payment(), added.hasReversals()))
+        .orElseGet(() -> lookUp(attempt, PaymentCase.REFERENCE_USED_ELSEWHERE));
+  }
+
+  private Verdict lookUp(Attempt attempt, PaymentCase caseIfAbsent) {
+    Payment found = payments.find(attempt.fact()).orElse(null);
+    return found == null
+        ? new Verdict(caseIfAbsent, null, false)
+        : new Verdict(PaymentCase.ofRecorded(attempt.order(), attempt.fact(), found), found, false);
+  }
+
+  /**
+   * Credits the inserted payment to its order. A plain payment's event, journal entry and history
+   * take one round trip.
+   */
+  private PaymentResult apply(Attempt attempt, Verdict verdict) {
+    Order order = attempt.order();
+    PaymentFact fact = attempt.fact();
+    Arrival arrival = attempt.arrival();
+    Payment payment = verdict.payment();
+    Instant now = payment.recordedAt();
+    long writtenOffMinor = order.amounts().writtenOffMinor();
+    LockedReceipt reversed = verdict.hasReversals() ? locks.lock(payment.id()) : null;
+    Receipt receipt = reversed == null ? null : reversed.current();
+    List<SqlChange> changes =
+        new ArrayList<>(allocations.credit(order, fact, attempt.rule(), arrival, now, receipt));
+    if (reversed != null || order.amounts().writtenOffMinor() != writtenOffMinor) {
+      bookkeeper.book(reversed == null ? locks.lock(payment.id()) : reversed, arrival);
+    } else {
+      changes.add(Journal.paymentEntry(payment, order.tenant(), order.reference(), arrival));
+    }
+    changes.add(history.applying(order.id(), fact, arrival, now));
+    holds.releaseUnneeded(order);
+    orders.flush();
+    orders.write(changes);
+    boolean needsView = arrival.door().showsOrder() || order.isManualCapture();
+    return new PaymentResult.Applied(
+        needsView ? Optional.of(orders.viewPaidBy(order, payment)) : Optional.empty());
+  }
+
+  private PaymentResult alreadyPaid(Order order, Verdict verdict, Refusal difference) {
+    return new PaymentResult.AlreadyPaid(
+        orders.viewPaidBy(order, verdict.payment()), Optional.ofNullable(difference));
+  }
+
+  /** Locks the unapplied payment with the attempt's reference, if the order can take it over. */
+  private Optional<LockedReceipt> lockWaitingPayment(
+      Attempt attempt, PaymentCase caseIfNew, Verdict verdict) {
+    return caseIfNew == PaymentCase.NEW_AND_FITTING && verdict.payment() != null
+        ? unapplied.lockForTakeOver(
+            verdict.payment(), attempt.order(), attempt.fact(), attempt.arrival().door())
+        : Optional.empty();
+  }
+
+  private PaymentResult applyWaitingPayment(
+      Attempt attempt, LockedReceipt receipt, String paymentId) {
+    Order order = attempt.order();
+    Arrival arrival = attempt.arrival();
+    Payment payment = receipt.payment(paymentId);
+    payment.clearResolution();
+    payment.correctAmount(attempt.fact().amountMinor());
+    String reporter = Objects.requireNonNullElse(arrival.actor(), order.tenant());
+    Decision decision = new Decision(reporter, "It was reported as the payment of this order.");
+    allocations.allocate(receipt, payment, order, attempt.rule(), decision, arrival);
+    bookkeeper.book(receipt, arrival);
+    return new PaymentResult.Applied(Optional.of(orders.viewPaidBy(order, payment)));
+  }
+
+  /** Keeps a provider's report that was not applied. It may correct an unconfirmed payment. */
+  private PaymentResult keepReport(Attempt attempt, PaymentCase caseIfNew, PaymentResult result) {
+    Order order = attempt.order();
+    PaymentFact fact = attempt.fact();
+    PaymentAuthorization hold = attempt.capturedHold();
+    Optional<Payment> paidByHold =
+        hold == null ? Optional.empty() : holds.findUnconfirmedPayment(order, hold);
+    PaymentResult kept = unapplied.keep(fact, order, result, paidByHold, attempt.arrival());
+    if (kept instanceof Refused && caseIfNew != PaymentCase.NEW_AND_FITTING) {
+      unapplied.confirmDiscarded(
+          fact, ((Refused) decide(attempt, new Verdict(caseIfNew, null, false))).refusal());
+    }
+    if (paidByHold.isPresent() && attempt.isPartialCapture()) {
+      LockedReceipt receipt = locks.lock(paidByHold.get().id());
+      allocations.writeOffUncaptured(receipt, order, hold, fact.amountMinor());
+    }
+    return kept;
   }
 
   /** Plans an operator's payment. Its amount, and any write-off, rest on the operator's word. */
   Plan<PaymentResult> plan(
-      Order order, PaymentFact fact, AmountRule rule, Supplier<PaymentResult> execution) {
-    Optional<Refusal> rejection = check(order, fact, rule, Door.OPERATOR);
-    if (rejection.isEmpty()
-        && (payments.find(fact).isEmpty()
-            || claims.findWaitingFor(order, fact, Door.OPERATOR).isPresent())) {
-      OrderEffect effect = order.effectOf(fact.amountMinor(), rule);
-      return Plan.of(
-          MoneyAtRisk.onOrders(
-              List.of(effect),
-              fact.amountMinor(),
-              fact.amountMinor() + effect.writeOffMinor(),
-              order.currency()),
-          execution);
-    }
-    // The execution notes the attempt in the order's history.
-    return resultIfNotApplied(order, fact, rejection, Door.OPERATOR)
-            instanceof PaymentResult.Refused rejected
-        ? Plan.rejected(rejected.refusal(), same -> execution.get())
-        : Plan.repeated(execution);
-  }
-
-  /** Only an operator may add money to a paid order. */
-  private Optional<Refusal> check(Order order, PaymentFact fact, AmountRule rule, Door channel) {
-    return providerTenants
-        .rejectionFor(fact.provider(), order.tenant())
-        .or(() -> authorizations.rejectIfUncaptured(order, fact, channel))
-        .or(() -> channel == Door.OPERATOR ? Optional.empty() : order.refusalUnlessWaiting())
-        .or(() -> allocations.check(order, fact, rule));
-  }
-
-  private PaymentResult resultIfNotApplied(
-      Order order, PaymentFact fact, Optional<Refusal> rejection, Door channel) {
-    return payments
-        .find(fact)
-        .map(existing -> resultOfRepeat(order, existing, fact, channel))
-        .or(() -> rejection.map(PaymentResult.Refused::new))
-        .orElseGet(OrderSettlement::referenceConflict);
-  }
-
-  /** Applies the row that already has the payment's reference, if the order can take it over. */
-  private Optional<PaymentResult> applyWaitingPayment(
-      Order order, PaymentFact fact, AmountRule rule, Arrival arrival) {
-    Payment payment = claims.findWaitingFor(order, fact, arrival.door()).orElse(null);
-    if (payment == null) {
-      return Optional.empty();
-    }
-    payment.clearResolution();
-    payment.correctAmount(fact.amountMinor());
-    Receipt receipt = payments.receipts().of(payment.id());
-    Decision decision =
-        new Decision(
-            Objects.requireNonNullElse(arrival.actor(), order.tenant()),
-            "It was reported as the payment of this order.");
-    allocations.allocate(receipt, payment, order, rule, decision, arrival);
-    bookkeeper.rebook(receipt, arrival);
-    return Optional.of(new PaymentResult.Applied(Optional.of(view(order, payment))));
-  }
-
-  PaymentResult rejectUnknownOrder(PaymentFact fact, Arrival arrival, Instant now) {
-    Refusal rejection = Refusal.orderNotFound(fact.orderId());
-    if (isFromProvider(arrival.door())) {
-      claims.confirmDiscarded(fact, rejection);
-    }
-    return recordIfUnapplied(
-        new PaymentResult.Refused(rejection), fact, null, Optional.empty(), arrival, now);
-  }
-
-  /** Records a provider event with unreadable data as an unapplied payment. */
-  void recordUnreadable(
-      String provider, String claimedOrderId, Optional<Order> claimedOrder, Arrival arrival) {
-    Instant now = StoredInstant.now();
-    boolean isOtherTenantsAccount =
-        claimedOrder.filter(order -> isOtherTenantsAccount(provider, order)).isPresent();
-    payments.recordUnreadable(
-        provider, isOtherTenantsAccount ? null : claimedOrderId, arrival, now);
-    claimedOrder.ifPresent(
-        order ->
-            history.attemptedUnreadably(
-                order.id(), provider, arrival, PaymentStore.UNREADABLE_DATA, now));
-  }
-
-  /**
-   * A payment into another tenant's provider account is not linked to the order, because the
-   * order's operators could then refund it.
-   */
-  private boolean isOtherTenantsAccount(String provider, Order order) {
-    return providerTenants.rejectionFor(provider, order.tenant()).isPresent();
-  }
-
-  private PaymentResult apply(
       Order order,
       PaymentFact fact,
-      PaymentStore.Recorded recorded,
       AmountRule rule,
       Arrival arrival,
-      Instant now) {
-    Payment payment = recorded.payment();
-    long writtenOffMinor = order.amounts().writtenOffMinor();
-    List<SqlChange> changes =
-        new ArrayList<>(
-            allocations.credit(order, fact, rule, recorded.hasMoneyBack(), arrival, now));
-    if (recorded.hasMoneyBack() || order.amounts().writtenOffMinor() != writtenOffMinor) {
-      bookkeeper.book(payment.id(), arrival);
-    } else {
-      changes.add(
-          Journal.paymentEntry(
-              payment.id(), fact, order.tenant(), order.reference(), arrival, now));
+      Supplier<PaymentResult> execution) {
+    Attempt attempt = new Attempt(order, fact, rule, arrival, null);
+    PaymentCase caseIfNew = caseIfNew(attempt);
+    Verdict verdict = lookUp(attempt, caseIfNew);
+    if (verdict.paymentCase() == PaymentCase.NEW_AND_FITTING
+        || lockWaitingPayment(attempt, caseIfNew, verdict).isPresent()) {
+      OrderEffect effect = order.effectOf(fact.amountMinor(), rule);
+      long atRiskMinor = fact.amountMinor() + effect.writeOffMinor();
+      return Plan.of(order.riskOf(effect, fact.amountMinor(), atRiskMinor), execution);
     }
-    changes.add(history.applying(order.id(), fact, arrival, now));
-    authorizations.releaseUnneeded(order);
-    orders.flush();
-    orders.write(changes);
-    return new PaymentResult.Applied(
-        arrival.door().showsOrder() || order.isManualCapture()
-            ? Optional.of(view(order, payment))
-            : Optional.empty());
-  }
-
-  /**
-   * Records a provider's payment that was not applied, unless it is recorded already.
-   *
-   * @param claimOfHold the claim that has paid the order by the hold that this payment captures
-   */
-  private PaymentResult recordIfUnapplied(
-      PaymentResult result,
-      PaymentFact fact,
-      Order order,
-      Optional<Payment> claimOfHold,
-      Arrival arrival,
-      Instant now) {
-    if (!isFromProvider(arrival.door())) {
-      return result;
-    }
-    PaymentFact toStore =
-        order != null && isOtherTenantsAccount(fact.provider(), order) ? fact.withoutOrder() : fact;
-    if (!(result instanceof PaymentResult.Refused rejected)) {
-      claims.recordFurtherReport(fact, toStore, order, arrival);
-      return result;
-    }
-    if (!payments.recordUnapplied(toStore, arrival, now, rejected.refusal().problem())) {
-      return claims
-          .recordFurtherReport(fact, toStore, order, arrival)
-          .flatMap(this::alreadyPaidBy)
-          .orElseGet(OrderSettlement::referenceConflict);
-    }
-    Payment recorded = payments.find(fact).orElseThrow();
-    bookkeeper.book(recorded.id(), arrival);
-    Optional<Payment> claim = claimOfHold.filter(held -> held.currency().equals(fact.currency()));
-    claim.ifPresent(held -> claims.correct(held, recorded, order, arrival));
-    return claim.flatMap(this::alreadyPaidBy).orElse(result);
-  }
-
-  private Optional<PaymentResult> alreadyPaidBy(Payment claim) {
-    return orders
-        .lock(TenantScope.ALL, claim.orderId())
-        .map(order -> new PaymentResult.AlreadyPaid(view(order, claim), Optional.empty()));
-  }
-
-  private static boolean isFromProvider(Door channel) {
-    return channel.keepsRefused();
-  }
-
-  private OrderView view(Order order, Payment payment) {
-    return OrderView.paidBy(
-        payment,
-        order,
-        order.paidMinor() == payment.amountMinor() ? List.of(payment) : payments.of(order));
-  }
-
-  private PaymentResult resultOfRepeat(
-      Order order, Payment existing, PaymentFact fact, Door channel) {
-    if (!existing.isAppliedTo(order)) {
-      return referenceConflict();
-    }
-    OrderView paid = view(order, existing);
-    if (existing.hasAmountOf(fact)) {
-      return new PaymentResult.AlreadyPaid(paid, Optional.empty());
-    }
-    return isFromProvider(channel)
-        ? new PaymentResult.AlreadyPaid(paid, Optional.of(order.amountMismatch()))
-        : new PaymentResult.Refused(order.amountMismatch());
-  }
-
-  private static PaymentResult referenceConflict() {
-    return new PaymentResult.Refused(
-        new Refusal(
-            OrderProblem.PAYMENT_REFERENCE_USED,
-            "This reference is already recorded for another order, as an unapplied payment, or for this order by another provider."));
+    // The execution notes the attempt in the order's history.
+    return decide(attempt, verdict) instanceof Refused rejected
+        ? Plan.rejected(rejected.refusal(), same -> execution.get())
+        : Plan.repeated(execution);
   }
 }

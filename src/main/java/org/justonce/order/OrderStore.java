@@ -3,25 +3,28 @@ package org.justonce.order;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.LockModeType;
-import jakarta.persistence.PersistenceContext;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.justonce.accounting.journal.Journal;
 import org.justonce.application.TenantScope;
 import org.justonce.catalogue.Product;
 import org.justonce.messaging.Outbox;
 import org.justonce.messaging.WaitingEvent;
-import org.justonce.order.id.EventIds;
+import org.justonce.order.event.EventIds;
+import org.justonce.order.event.WebhookEventQueue;
 import org.justonce.order.id.OrderIds;
+import org.justonce.order.plan.MoneyAtRisk;
 import org.justonce.order.search.MetadataIndex;
-import org.justonce.order.value.OrderStatus;
-import org.justonce.order.value.PaymentReversalFact;
-import org.justonce.order.value.WebhookEventQueue;
+import org.justonce.payment.Payment;
+import org.justonce.payment.PaymentStore;
+import org.justonce.payment.reversal.PaymentReversalFact;
 import org.justonce.platform.CallContext;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
+import org.justonce.platform.LayersUnit;
 import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.PostponedChanges;
 import org.justonce.platform.SqlChange;
@@ -35,7 +38,15 @@ import org.justonce.recovery.Recoveries;
  * round trip with its stock and events, because its products stay locked until the commit.
  */
 @NodeSingleton
-public class OrderStore {
+public record OrderStore(
+    @LayersUnit EntityManager entityManager,
+    OrderReader reader,
+    PaymentStore payments,
+    MetadataIndex index,
+    Outbox outbox,
+    WebhookEventQueue audience,
+    Database database,
+    PostponedChanges postponed) {
 
   /**
    * An order that is not stored yet.
@@ -47,35 +58,8 @@ public class OrderStore {
   /** Longer lists are split, because each distinct combination is prepared as its own statement. */
   private static final int STATEMENTS_PER_ROUND_TRIP = 9;
 
-  @PersistenceContext(unitName = "justonce")
-  private EntityManager entityManager;
-
-  @Inject private OrderReader reader;
-  @Inject private MetadataIndex index;
-  @Inject private Outbox outbox;
-  @Inject private WebhookEventQueue audience;
-  @Inject private Database database;
-  @Inject private PostponedChanges postponed;
-
-  /** For the container. */
-  OrderStore() {}
-
-  OrderStore(
-      EntityManager entityManager,
-      OrderReader reader,
-      MetadataIndex index,
-      Outbox outbox,
-      WebhookEventQueue audience,
-      Database database,
-      PostponedChanges postponed) {
-    this.entityManager = entityManager;
-    this.reader = reader;
-    this.index = index;
-    this.outbox = outbox;
-    this.audience = audience;
-    this.database = database;
-    this.postponed = postponed;
-  }
+  @Inject
+  public OrderStore {}
 
   /**
    * Locks an order until the transaction ends; it waits for a transaction that holds the lock.
@@ -92,6 +76,11 @@ public class OrderStore {
             entityManager.find(
                 Order.class, normalizeId(orderId).orElse(""), LockModeType.PESSIMISTIC_WRITE))
         .filter(order -> tenant.includes(order.tenant()));
+  }
+
+  /** Locks an order of any tenant. */
+  public Optional<Order> lock(String orderId) {
+    return lock(TenantScope.ALL, orderId);
   }
 
   /** Normalizes an order id, and adds it to the log context. Returns empty if it is malformed. */
@@ -150,6 +139,45 @@ public class OrderStore {
   /** Returns the tenant's order with its lines and payments. Transaction: none may be active. */
   public Optional<OrderView> findCommitted(String tenant, String orderId) {
     return normalizeId(orderId).flatMap(id -> reader.read(tenant, id));
+  }
+
+  /** The order's applied payments, oldest first. It needs no query while nothing is paid. */
+  public List<Payment> paymentsOf(Order order) {
+    return order.paidMinor() > 0
+        ? payments.applied(List.of(order.id())).getOrDefault(order.id(), List.of())
+        : List.of();
+  }
+
+  public OrderView view(Order order) {
+    return OrderView.of(order, paymentsOf(order));
+  }
+
+  /** Returns the view for the response to one of the order's payments. */
+  OrderView viewPaidBy(Order order, Payment payment) {
+    return OrderView.of(
+        order,
+        order.lines(),
+        order.paidMinor() == payment.amountMinor() ? List.of(payment) : paymentsOf(order),
+        payment);
+  }
+
+  /**
+   * The risk of money leaving an unapplied payment. It counts for the order that the payment was
+   * meant for, which this locks.
+   */
+  public MoneyAtRisk riskOfOutflow(Payment payment, long amountMinor) {
+    Optional<Order> order = lock(payment.intendedOrderId());
+    String orderId = order.map(Order::id).orElse(null);
+    String tenant = order.map(Order::tenant).orElse(payment.tenant());
+    String currency = payment.isReadable() ? payment.currency() : MoneyAtRisk.UNKNOWN_CURRENCY;
+    return new MoneyAtRisk(
+        true, orderId, tenant, payment.id(), amountMinor, amountMinor, currency, List.of());
+  }
+
+  /** Writes pending changes, and returns the journal that records them. */
+  public Journal journal() {
+    entityManager.flush();
+    return new Journal(database);
   }
 
   void add(NewOrder order) {

@@ -4,74 +4,49 @@ import jakarta.enterprise.event.Event;
 import jakarta.inject.Inject;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import org.justonce.order.plan.MoneyAtRisk;
+import org.justonce.application.Refusal;
+import org.justonce.order.plan.OrderEffect;
 import org.justonce.order.plan.Plan;
-import org.justonce.order.value.Arrival;
-import org.justonce.order.value.Door;
-import org.justonce.order.value.HistoryNote;
-import org.justonce.order.value.OrderProblem;
-import org.justonce.order.value.PaymentOutcome;
-import org.justonce.order.value.Refusal;
+import org.justonce.payment.Arrival;
+import org.justonce.payment.Door;
+import org.justonce.payment.PaymentOutcome;
+import org.justonce.payment.receipt.LockedReceipt;
 import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.Outcome;
 import org.justonce.platform.StoredInstant;
 
 /** Cancels or expires an unpaid order, in the caller's transaction, which has locked the order. */
 @NodeSingleton
-class OrderTermination {
-
-  private final OrderStore orders;
-  private final Reservations reservations;
-  private final PaymentStore payments;
-  private final ReceiptLocks locks;
-  private final ReceiptBookkeeper bookkeeper;
-  private final AuthorizationLifecycle authorizations;
-  private final OrderHistory history;
-  private final Event<Outcome> outcomes;
+record OrderTermination(
+    OrderStore orders,
+    Reservations reservations,
+    ReceiptLocks locks,
+    ReceiptBookkeeper bookkeeper,
+    AuthorizationLifecycle authorizations,
+    OrderHistory history,
+    Event<Outcome> outcomes) {
 
   @Inject
-  OrderTermination(
-      OrderStore orders,
-      Reservations reservations,
-      PaymentStore payments,
-      ReceiptLocks locks,
-      ReceiptBookkeeper bookkeeper,
-      AuthorizationLifecycle authorizations,
-      OrderHistory history,
-      Event<Outcome> outcomes) {
-    this.orders = orders;
-    this.reservations = reservations;
-    this.payments = payments;
-    this.locks = locks;
-    this.bookkeeper = bookkeeper;
-    this.authorizations = authorizations;
-    this.history = history;
-    this.outcomes = outcomes;
-  }
+  OrderTermination {}
 
   /** Only an operator may cancel during a capture, because the money may already be taken. */
   Plan<ChangeResult> planCancellation(Order order, Arrival arrival) {
-    Optional<Refusal> refusal =
-        order.isCapturing() && arrival.door() != Door.OPERATOR
-            ? Optional.of(
-                new Refusal(
-                    OrderProblem.ORDER_STATE_CONFLICT,
-                    "The order's payment is being captured. Refund it when the order is paid."))
-            : order.refusalToCancel();
+    Optional<Refusal> refusal = order.refusalToCancel();
+    if (order.isCapturing() && arrival.door() != Door.OPERATOR) {
+      String detail = "The order's payment is being captured. Refund it when the order is paid.";
+      refusal = Optional.of(new Refusal(OrderProblem.ORDER_STATE_CONFLICT, detail));
+    }
     if (refusal.isPresent()) {
       return Plan.rejected(refusal.get(), ChangeResult.Refused::new);
     }
     if (!order.isWaiting()) {
       return Plan.repeated(() -> new ChangeResult.Changed(OrderView.of(order, List.of()), true));
     }
+    OrderEffect effect = order.effectOf(-order.paidMinor(), 0);
     return Plan.of(
-        MoneyAtRisk.onOrders(
-            List.of(order.effectOf(-order.paidMinor(), 0)),
-            order.totalMinor(),
-            order.totalMinor(),
-            order.currency()),
-        () -> cancel(order, arrival));
+        order.riskOf(effect, order.totalMinor(), order.totalMinor()), () -> cancel(order, arrival));
   }
 
   private ChangeResult cancel(Order order, Arrival arrival) {
@@ -104,16 +79,12 @@ class OrderTermination {
     if (paidMinor == 0) {
       return;
     }
-    locks.lockReceiptsOf(order);
-    List<Payment> applied = payments.of(order);
-    applied.forEach(payment -> payment.unapply(reason));
+    Map<String, LockedReceipt> receipts = locks.lockReceiptsOf(order);
+    receipts.forEach((paymentId, receipt) -> receipt.payment(paymentId).unapply(reason));
     order.add(-paidMinor, 0);
-    applied.forEach(payment -> bookkeeper.book(payment.id(), arrival));
+    receipts.values().stream().distinct().forEach(receipt -> bookkeeper.book(receipt, arrival));
     history.noted(
-        order.id(),
-        new HistoryNote(
-            "payments-released", null, null, paidMinor, order.currency(), reason, arrival),
-        now);
+        order.id(), HistoryNote.of("payments-released", order, paidMinor, reason, arrival), now);
     outcomes.fire(PaymentOutcome.UNAPPLIED);
   }
 }

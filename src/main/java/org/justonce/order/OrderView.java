@@ -13,10 +13,10 @@ import java.util.List;
 import java.util.Map;
 import org.justonce.application.json.NullableText;
 import org.justonce.application.paging.ListCursor;
-import org.justonce.order.authorization.AuthorizationView;
-import org.justonce.order.receipt.OrderBalance;
-import org.justonce.order.value.Adjustment;
-import org.justonce.order.value.OrderStatus;
+import org.justonce.order.command.Adjustment;
+import org.justonce.payment.Payment;
+import org.justonce.payment.hold.AuthorizationView;
+import org.justonce.payment.receipt.OrderBalance;
 import org.justonce.platform.StoredInstant;
 
 /**
@@ -105,11 +105,6 @@ public record OrderView(
     }
   }
 
-  /** Returns the view for the response to one of the order's payments. */
-  static OrderView paidBy(Payment payment, Order order, List<Payment> payments) {
-    return of(order, order.lines(), payments, payment);
-  }
-
   public static OrderView of(Order order, List<Payment> payments) {
     return of(order, order.lines(), payments);
   }
@@ -120,8 +115,7 @@ public record OrderView(
         order, lines, payments, payments.isEmpty() ? null : payments.get(payments.size() - 1));
   }
 
-  private static OrderView of(
-      Order order, List<OrderLine> lines, List<Payment> payments, Payment payment) {
+  static OrderView of(Order order, List<OrderLine> lines, List<Payment> payments, Payment payment) {
     Map<String, String> metadata = new LinkedHashMap<>();
     order.metadata().forEach((key, value) -> metadata.put(key, ((JsonString) value).getString()));
     return new OrderView(

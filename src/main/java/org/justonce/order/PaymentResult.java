@@ -2,19 +2,24 @@ package org.justonce.order;
 
 import java.util.Optional;
 import java.util.function.Function;
-import org.justonce.order.value.AuthorizationStatus;
-import org.justonce.order.value.Door;
-import org.justonce.order.value.PaymentOutcome;
-import org.justonce.order.value.Refusal;
+import org.justonce.application.Refusal;
+import org.justonce.payment.Door;
+import org.justonce.payment.PaymentOutcome;
+import org.justonce.payment.hold.AuthorizationStatus;
 
 /** How a payment fact ended. */
 public sealed interface PaymentResult {
 
-  /** What the case that it is makes of it. Whoever asks answers for every case that there is. */
-  <T> T map(
-      Function<? super Applied, ? extends T> applied,
-      Function<? super AlreadyPaid, ? extends T> alreadyPaid,
-      Function<? super Refused, ? extends T> refused);
+  /** Applies the function for the kind of this result. */
+  default <T> T map(
+      Function<Applied, T> ifApplied,
+      Function<AlreadyPaid, T> ifPaid,
+      Function<Refused, T> ifRefused) {
+    if (this instanceof Applied applied) {
+      return ifApplied.apply(applied);
+    }
+    return this instanceof AlreadyPaid paid ? ifPaid.apply(paid) : ifRefused.apply((Refused) this);
+  }
 
   /** Whether the provider has captured another amount of the order's hold than we requested. */
   default boolean isCaptureOfOtherAmount() {
@@ -40,16 +45,7 @@ public sealed interface PaymentResult {
    * @param order empty for callbacks and messages, whose senders are not shown it, unless it is
    *     captured manually
    */
-  record Applied(Optional<OrderView> order) implements PaymentResult {
-
-    @Override
-    public <T> T map(
-        Function<? super Applied, ? extends T> applied,
-        Function<? super AlreadyPaid, ? extends T> alreadyPaid,
-        Function<? super Refused, ? extends T> refused) {
-      return applied.apply(this);
-    }
-  }
+  record Applied(Optional<OrderView> order) implements PaymentResult {}
 
   /**
    * The fact had settled this order before; nothing was changed.
@@ -57,26 +53,8 @@ public sealed interface PaymentResult {
    * @param difference what the fact says otherwise now; empty when it is the same. A door that does
    *     not keep refused money is given the refusal instead.
    */
-  record AlreadyPaid(OrderView order, Optional<Refusal> difference) implements PaymentResult {
-
-    @Override
-    public <T> T map(
-        Function<? super Applied, ? extends T> applied,
-        Function<? super AlreadyPaid, ? extends T> alreadyPaid,
-        Function<? super Refused, ? extends T> refused) {
-      return alreadyPaid.apply(this);
-    }
-  }
+  record AlreadyPaid(OrderView order, Optional<Refusal> difference) implements PaymentResult {}
 
   /** The fact was refused; a door that keeps refused money has recorded it as unapplied. */
-  record Refused(Refusal refusal) implements PaymentResult, Refusal.Result {
-
-    @Override
-    public <T> T map(
-        Function<? super Applied, ? extends T> applied,
-        Function<? super AlreadyPaid, ? extends T> alreadyPaid,
-        Function<? super Refused, ? extends T> refused) {
-      return refused.apply(this);
-    }
-  }
+  record Refused(Refusal refusal) implements PaymentResult, Refusal.Result {}
 }

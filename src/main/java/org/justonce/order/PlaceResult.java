@@ -1,7 +1,7 @@
 package org.justonce.order;
 
 import java.util.List;
-import org.justonce.order.value.Refusal;
+import org.justonce.application.Refusal;
 import org.justonce.platform.FieldError;
 
 /** How placing an order ended. */

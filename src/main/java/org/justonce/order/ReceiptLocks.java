@@ -1,79 +1,79 @@
 package org.justonce.order;
 
 import jakarta.inject.Inject;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.justonce.application.TenantScope;
-import org.justonce.order.receipt.OrderReceipts;
-import org.justonce.order.receipt.ReceiptStore;
+import org.justonce.payment.Payment;
+import org.justonce.payment.receipt.LockedReceipt;
+import org.justonce.payment.receipt.ReceiptStore;
+import org.justonce.payment.receipt.ReceiptStore.LockTargets;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.NodeSingleton;
 
 /**
- * Takes the locks for a change to receipts: first orders by id, then the first row of each receipt
- * by id. An order that joins a receipt meanwhile is locked when it is written. If that deadlocks,
- * the database rolls one transaction back, and its caller retries.
+ * Locks and loads receipts for a change: first their orders by id, then the first row of each
+ * receipt by id. An order that joins a receipt meanwhile is locked when it is written. If that
+ * deadlocks, the database rolls one transaction back, and its caller retries.
  */
 @NodeSingleton
-public class ReceiptLocks {
-  private final OrderStore orders;
-  private final PaymentStore payments;
+public record ReceiptLocks(OrderStore orders, ReceiptStore receipts) {
 
   @Inject
-  ReceiptLocks(OrderStore orders, PaymentStore payments) {
-    this.orders = orders;
-    this.payments = payments;
+  public ReceiptLocks {}
+
+  /** Locks the receipt of a payment that exists. */
+  public LockedReceipt lock(String paymentId) {
+    return lock(paymentId, null).orElseThrow();
+  }
+
+  /** Also locks a further order, unless its id is null. Empty if the payment is unknown. */
+  public Optional<LockedReceipt> lock(String paymentId, String orderId) {
+    return Optional.ofNullable(
+        lock(List.of(paymentId), Stream.ofNullable(orderId).toList()).get(paymentId));
   }
 
   /**
-   * Locks a payment with its receipt, the receipt's orders, and a further order unless it is null.
+   * Locks the payments' receipts, and these further orders. Unknown ids are ignored.
+   *
+   * @return the receipts by payment id; payments of one receipt share one object
    */
-  public Optional<Payment> lock(String paymentId, String orderId) {
-    lock(List.of(paymentId), Stream.ofNullable(orderId).toList());
-    return payments.lock(paymentId);
-  }
-
-  /** Locks the payments' receipts, their orders, and these further orders. Ignores unknown ids. */
-  public void lock(List<String> paymentIds, List<String> orderIds) {
-    List<ReceiptStore.Members> receipts = receiptsOf(paymentIds);
+  public Map<String, LockedReceipt> lock(List<String> paymentIds, List<String> orderIds) {
+    List<LockTargets> targets = targetsOf(paymentIds.stream());
     // The empty id stands for no order, which must be locked too; see OrderStore.lock.
     Set<String> allOrderIds = new TreeSet<>(List.of(""));
     orderIds.forEach(id -> allOrderIds.add(Identifiers.inSmallLetters(id)));
-    receipts.forEach(receipt -> allOrderIds.addAll(receipt.orderIds()));
-    allOrderIds.forEach(id -> orders.lock(TenantScope.ALL, id));
-    lockFirstRows(paymentIds, receipts);
+    targets.forEach(receipt -> allOrderIds.addAll(receipt.orderIds()));
+    allOrderIds.forEach(id -> orders.lock(id));
+    return lock(targets);
   }
 
-  /** Locks the receipts that pay an order, which the caller has locked, and loads them. */
-  public OrderReceipts lockReceiptsOf(Order order) {
-    List<String> paymentIds = payments.of(order).stream().map(Payment::id).toList();
-    lockFirstRows(paymentIds, receiptsOf(paymentIds));
-    return payments.receipts().ofOrder(order.id());
+  /** Locks the receipts that pay a locked order, and returns them by payment id. */
+  public Map<String, LockedReceipt> lockReceiptsOf(Order order) {
+    return lock(targetsOf(orders.paymentsOf(order).stream().map(Payment::id)));
   }
 
-  /** Repeats if a concurrent merge has moved a payment to another receipt. */
-  private void lockFirstRows(List<String> paymentIds, List<ReceiptStore.Members> receipts) {
-    idsOf(receipts).forEach(payments::lock);
-    List<ReceiptStore.Members> current = receiptsOf(paymentIds);
-    if (!idsOf(current).equals(idsOf(receipts))) {
-      lockFirstRows(paymentIds, current);
+  private List<LockTargets> targetsOf(Stream<String> paymentIds) {
+    return paymentIds
+        .flatMap(id -> receipts.lockTargetsOf(id).stream())
+        .sorted(Comparator.comparing(LockTargets::receiptId))
+        .toList();
+  }
+
+  private Map<String, LockedReceipt> lock(List<LockTargets> targets) {
+    Map<String, LockedReceipt> locked = new LinkedHashMap<>();
+    for (LockTargets next : targets) {
+      Optional<LockedReceipt> known =
+          locked.values().stream()
+              .filter(receipt -> receipt.contains(next.paymentId()))
+              .findFirst();
+      locked.put(next.paymentId(), known.orElseGet(() -> receipts.lock(next)));
     }
-  }
-
-  private List<ReceiptStore.Members> receiptsOf(List<String> paymentIds) {
-    return paymentIds.stream()
-        .filter(Identifiers::isWellFormed)
-        .map(payments.receipts()::membersOf)
-        .toList();
-  }
-
-  private static List<String> idsOf(List<ReceiptStore.Members> receipts) {
-    return receipts.stream()
-        .flatMap(receipt -> receipt.paymentIds().stream().limit(1))
-        .sorted()
-        .toList();
+    return locked;
   }
 }

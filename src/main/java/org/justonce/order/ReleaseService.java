@@ -4,10 +4,9 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import java.util.List;
-import org.justonce.application.TenantScope;
-import org.justonce.order.authorization.AuthorizationStore;
-import org.justonce.order.authorization.PaymentAuthorization;
-import org.justonce.order.value.AuthorizationSnapshot;
+import org.justonce.payment.hold.AuthorizationSnapshot;
+import org.justonce.payment.hold.AuthorizationStore;
+import org.justonce.payment.hold.PaymentAuthorization;
 import org.justonce.platform.StoredInstant;
 
 /**
@@ -18,7 +17,6 @@ import org.justonce.platform.StoredInstant;
 @Transactional(Transactional.TxType.REQUIRES_NEW)
 public class ReleaseService {
   private OrderStore orders;
-  private PaymentStore payments;
   private AuthorizationStore holds;
   private AuthorizationLifecycle authorizations;
   private ReceiptLocks locks;
@@ -30,13 +28,11 @@ public class ReleaseService {
   @Inject
   ReleaseService(
       OrderStore orders,
-      PaymentStore payments,
       AuthorizationStore holds,
       AuthorizationLifecycle authorizations,
       ReceiptLocks locks,
       ReceiptBookkeeper bookkeeper) {
     this.orders = orders;
-    this.payments = payments;
     this.holds = holds;
     this.authorizations = authorizations;
     this.locks = locks;
@@ -73,10 +69,9 @@ public class ReleaseService {
   }
 
   private void removeRelease(PaymentAuthorization hold) {
-    payments
-        .find(hold.asPayment())
-        .flatMap(payment -> locks.lock(payment.id(), null))
-        .ifPresent(payment -> bookkeeper.removeRelease(hold));
+    authorizations
+        .findPayment(hold)
+        .ifPresent(payment -> bookkeeper.bookWithoutRelease(locks.lock(payment.id()), hold));
     authorizations.deleteReleaseRefund(hold);
   }
 
@@ -93,7 +88,7 @@ public class ReleaseService {
   }
 
   private List<PaymentAuthorization> lockHolds(String targetId) {
-    return orders.lock(TenantScope.ALL, targetId).isPresent()
+    return orders.lock(targetId).isPresent()
         ? holds.ofOrder(targetId)
         : holds.lockUntracked(targetId).stream().toList();
   }

@@ -1,13 +1,12 @@
 package org.justonce.order;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import org.justonce.catalogue.Inventory;
 import org.justonce.catalogue.Product;
-import org.justonce.order.value.OrderStatus;
-import org.justonce.order.value.PlaceOrder;
+import org.justonce.order.command.PlaceOrder;
 import org.justonce.platform.Database;
+import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.SqlQuery;
 
 /**
@@ -17,8 +16,8 @@ import org.justonce.platform.SqlQuery;
  * <p>Products are locked before the order, because a retried request to place an order reads the
  * order while it holds the product locks.
  */
-@ApplicationScoped
-public class Reservations {
+@NodeSingleton
+public record Reservations(Inventory inventory, OrderStore orders, Database database) {
 
   private static final SqlQuery<OrderStatus> STATUS =
       new SqlQuery<>(
@@ -30,19 +29,8 @@ public class Reservations {
           "SELECT sku FROM order_line WHERE order_id = ? AND sku IS NOT NULL",
           row -> row.getString(1));
 
-  private Inventory inventory;
-  private OrderStore orders;
-  private Database database;
-
-  /** For the container. */
-  Reservations() {}
-
   @Inject
-  Reservations(Inventory inventory, OrderStore orders, Database database) {
-    this.inventory = inventory;
-    this.orders = orders;
-    this.database = database;
-  }
+  public Reservations {}
 
   /** Locks an unpaid order's products. JPA is avoided, since it would cache the unlocked order. */
   public void lockProducts(String orderId) {

@@ -4,24 +4,24 @@ import java.time.Instant;
 import java.util.Optional;
 import org.justonce.application.json.Nfc;
 import org.justonce.order.ReceiptBookkeeper.Report;
-import org.justonce.order.receipt.Receipt;
-import org.justonce.order.receipt.ReceiptPart;
-import org.justonce.order.receipt.RequestedRefund;
-import org.justonce.order.receipt.Reversal;
-import org.justonce.order.value.Arrival;
-import org.justonce.order.value.HistoryNote;
-import org.justonce.order.value.OrderStatus;
-import org.justonce.order.value.PaymentFact;
-import org.justonce.order.value.PaymentReversalFact;
-import org.justonce.order.value.PaymentReversalFact.Change;
+import org.justonce.payment.Arrival;
+import org.justonce.payment.PaymentFact;
+import org.justonce.payment.receipt.Receipt;
+import org.justonce.payment.receipt.ReceiptPart;
+import org.justonce.payment.receipt.RequestedRefund;
+import org.justonce.payment.receipt.Reversal;
+import org.justonce.payment.reversal.PaymentReversal;
+import org.justonce.payment.reversal.PaymentReversalFact;
+import org.justonce.payment.reversal.PaymentReversalFact.Change;
+import org.justonce.payment.reversal.PaymentReversalStore;
 import org.justonce.platform.StoredInstant;
 
 /** Tells shops of their orders' shares of refunds and disputes. Transaction: the caller's. */
 record ReversalEvents(OrderStore orders, PaymentReversalStore reversals, OrderHistory history) {
 
   /**
-   * Takes back a share that an order's shop was told of and that no longer holds, as a failed
-   * refund or a won dispute. The shop's latest event of that reversal is then right.
+   * If an order's shop was told of a share that no longer holds, sends it an event that undoes the
+   * share: a failed refund or a won dispute. Returns whether it did.
    */
   boolean tryRetract(Order order, Receipt receipt, Reversal reversal, boolean hasChanged) {
     Long bookedMinor = reversal.bookedOnOrders().get(order.id());
@@ -44,8 +44,9 @@ record ReversalEvents(OrderStore orders, PaymentReversalStore reversals, OrderHi
   }
 
   /**
-   * A reversal that returns to an order needs no new event, unless {@code order.paid} was sent
-   * without it. Then the earlier event is taken back, so that the next one has a new id.
+   * Handles a reversal that returns to an order whose shop was never told that it had left. That
+   * needs no new event, unless {@code order.paid} was sent meanwhile with totals that lack it. Then
+   * the earlier event is undone, so that the next one has a new id.
    */
   void endDeferredRetraction(
       Order order, Receipt receipt, Reversal reversal, boolean hasNewTotals) {
@@ -61,21 +62,14 @@ record ReversalEvents(OrderStore orders, PaymentReversalStore reversals, OrderHi
   }
 
   private void retract(Order order, Receipt receipt, Reversal reversal, long bookedMinor) {
+    String bookedRef =
+        receipt.allocationOf(order.id()).map(ReceiptPart::bookedRef).orElse(receipt.providerRef());
+    PaymentFact money =
+        new PaymentFact(receipt.provider(), bookedRef, order.id(), bookedMinor, order.currency());
+    Change undoing = reversal.isRefund() ? Change.REFUND_FAILED : Change.DISPUTE_WON;
+    PaymentReversalFact.Details reason = new PaymentReversalFact.Details(null, null, "reassigned");
     PaymentReversalFact retraction =
-        new PaymentReversalFact(
-            reversal.isRefund() ? Change.REFUND_FAILED : Change.DISPUTE_WON,
-            new PaymentFact(
-                receipt.provider(),
-                receipt
-                    .allocationOf(order.id())
-                    .map(ReceiptPart::bookedRef)
-                    .orElse(receipt.providerRef()),
-                order.id(),
-                bookedMinor,
-                order.currency()),
-            reversal.reference(),
-            null,
-            new PaymentReversalFact.Details(null, null, "reassigned"));
+        new PaymentReversalFact(undoing, money, reversal.reference(), null, reason);
     // A negative count keeps the event's id apart from that of a real failure or win.
     int occurrence = -1 - reversals.get(reversal.id()).earlierChanges();
     orders.appendReversalEvent(order, retraction, occurrence, StoredInstant.now());
@@ -85,9 +79,7 @@ record ReversalEvents(OrderStore orders, PaymentReversalStore reversals, OrderHi
   void announce(Order order, Receipt receipt, Reversal reversal, Optional<Report> report) {
     Long shareMinor = receipt.sharesByOrder(reversal).get(order.id());
     if (shareMinor == null
-        || (report.isEmpty()
-            && !reversal.hasNewState()
-            && shareMinor.equals(reversal.bookedOnOrders().get(order.id())))) {
+        || (report.isEmpty() && shareMinor.equals(reversal.bookedOnOrders().get(order.id())))) {
       return;
     }
     PaymentReversal stored = reversals.get(reversal.id());
@@ -108,7 +100,7 @@ record ReversalEvents(OrderStore orders, PaymentReversalStore reversals, OrderHi
     Instant now = StoredInstant.now();
     orders.appendReversalEvent(order, share, stored.earlierOccurrences(), now);
     HistoryNote note =
-        share.toHistoryNote(report.map(Report::arrival).orElseGet(Arrival::byNobody));
+        HistoryNote.of(share, report.map(Report::arrival).orElseGet(Arrival::byNobody));
     if (report.isPresent() || !history.has(order.id(), note)) {
       history.noted(order.id(), note, now);
     }

@@ -1,7 +1,6 @@
 /**
- * The domain layer: orders, payments and refunds. Only the services here can change the entities,
- * which is why they share one package: {@link org.justonce.order.OrderService} for every channel,
- * {@link org.justonce.order.money.RefundService} for refunds, {@link
- * org.justonce.order.money.PaymentResolutionService} for what operators decide.
+ * The domain layer. {@link org.justonce.order.OrderService} places, pays, cancels and expires
+ * orders, for every channel. {@link org.justonce.order.ReceiptBookkeeper} brings each change of a
+ * receipt to its orders and to the journal. It may use {@code payment} and {@code accounting}.
  */
 package org.justonce.order;

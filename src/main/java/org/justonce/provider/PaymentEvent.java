@@ -2,9 +2,9 @@ package org.justonce.provider;
 
 import java.util.Optional;
 import org.justonce.application.json.Nfc;
-import org.justonce.order.value.AuthorizationFact;
-import org.justonce.order.value.PaymentFact;
-import org.justonce.order.value.PaymentReversalFact;
+import org.justonce.payment.PaymentFact;
+import org.justonce.payment.hold.AuthorizationFact;
+import org.justonce.payment.reversal.PaymentReversalFact;
 
 /** What a payment provider tells. */
 public sealed interface PaymentEvent {

@@ -3,7 +3,7 @@ package org.justonce.provider;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
-import org.justonce.order.value.AuthorizationSnapshot;
+import org.justonce.payment.hold.AuthorizationSnapshot;
 
 /**
  * The calls that capture and release authorization holds at one provider. Failures are thrown as by

@@ -1,6 +1,6 @@
 package org.justonce.provider;
 
-import org.justonce.order.value.AuthorizationSnapshot;
+import org.justonce.payment.hold.AuthorizationSnapshot;
 import org.justonce.platform.Sha256;
 
 /**

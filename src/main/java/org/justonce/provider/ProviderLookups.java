@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
-import org.justonce.order.value.AuthorizationSnapshot;
+import org.justonce.payment.hold.AuthorizationSnapshot;
 
 /**
  * The calls that look up payments, refunds and events at one provider. Each result comes with the

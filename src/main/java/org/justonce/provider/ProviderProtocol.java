@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
-import org.justonce.order.value.RefundRequest;
+import org.justonce.refund.RefundRequest;
 
 /**
  * The adapter for one kind of payment provider. Only the adapter's package calls the provider.

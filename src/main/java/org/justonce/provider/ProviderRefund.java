@@ -5,7 +5,7 @@ import jakarta.validation.constraints.Size;
 import java.io.IOException;
 import org.justonce.application.json.Nfc;
 import org.justonce.application.json.RequestDocument;
-import org.justonce.order.value.RefundStatus;
+import org.justonce.payment.reversal.RefundStatus;
 import org.justonce.platform.StoredText;
 
 /**

@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import org.justonce.messaging.Delivery;
-import org.justonce.order.value.AuthorizationSnapshot;
+import org.justonce.payment.hold.AuthorizationSnapshot;
 import org.justonce.platform.Sha256;
 
 /** The result of verifying and translating a provider's webhook request. */

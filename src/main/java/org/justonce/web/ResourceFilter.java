@@ -31,11 +31,12 @@ import org.justonce.application.http.IgnoredParameters;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.idempotency.UnprotectedCalls;
 import org.justonce.inquiry.Ownership;
+import org.justonce.order.OrderProblem;
 import org.justonce.order.api.OfOrder;
 import org.justonce.order.api.OrderedSkus;
 import org.justonce.order.api.PaymentDoor;
 import org.justonce.order.api.ReplayedPayments;
-import org.justonce.order.value.OrderProblem;
+import org.justonce.payment.PaymentProblem;
 import org.justonce.platform.CallContext;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.Identifiers;
@@ -140,9 +141,9 @@ public class ResourceFilter implements ContainerRequestFilter, ContainerResponse
       throw new ProblemException(
           switch (target.value()) {
             case CUSTOMER_ORDER, PAYMENT_ATTEMPT -> OrderProblem.ORDER_NOT_FOUND;
-            case PAYMENT -> OrderProblem.PAYMENT_NOT_FOUND;
+            case PAYMENT -> PaymentProblem.PAYMENT_NOT_FOUND;
             case REFUND -> OrderProblem.REFUND_NOT_FOUND;
-            case MONEY_BACK -> OrderProblem.REVERSAL_NOT_FOUND;
+            case MONEY_BACK -> PaymentProblem.REVERSAL_NOT_FOUND;
             case APPROVAL -> ApprovalProblem.APPROVAL_NOT_FOUND;
           },
           "Your tenant has nothing with this id.");

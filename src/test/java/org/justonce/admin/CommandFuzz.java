@@ -15,7 +15,7 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.function.Consumer;
 import org.justonce.application.json.RequestDocument;
-import org.justonce.order.value.PlaceOrder;
+import org.justonce.order.command.PlaceOrder;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StrictJson;

@@ -1,6 +1,6 @@
 package org.justonce.endpoint;
 
-import org.justonce.order.value.WebhookEventQueue;
+import org.justonce.order.event.WebhookEventQueue;
 
 /** Lets tests in other packages queue outbound webhooks without a server. */
 public final class TestWebhookQueues {

@@ -19,10 +19,10 @@ import org.justonce.messaging.MessageIdReusedException;
 import org.justonce.order.OrderService;
 import org.justonce.order.PaymentResult;
 import org.justonce.order.PlaceResult;
-import org.justonce.order.value.Arrival;
-import org.justonce.order.value.Door;
-import org.justonce.order.value.PaymentFact;
-import org.justonce.order.value.PlaceOrder;
+import org.justonce.order.command.PlaceOrder;
+import org.justonce.payment.Arrival;
+import org.justonce.payment.Door;
+import org.justonce.payment.PaymentFact;
 
 @InContainer
 class InboxIT {

@@ -15,15 +15,17 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.justonce.application.TenantScope;
 import org.justonce.order.Order;
+import org.justonce.order.OrderProblem;
 import org.justonce.order.OrderService;
 import org.justonce.order.PaymentResult;
 import org.justonce.order.PlaceResult;
+import org.justonce.order.command.PlaceOrder;
 import org.justonce.order.query.OrderQueries;
-import org.justonce.order.value.Arrival;
-import org.justonce.order.value.Door;
-import org.justonce.order.value.OrderProblem;
-import org.justonce.order.value.PaymentFact;
-import org.justonce.order.value.PlaceOrder;
+import org.justonce.payment.Arrival;
+import org.justonce.payment.Door;
+import org.justonce.payment.PaymentFact;
+import org.justonce.payment.PaymentProblem;
+import org.justonce.platform.ProblemType;
 
 @InContainer
 class MarkPaidIT {
@@ -102,7 +104,7 @@ class MarkPaidIT {
         crowd.race(ids.size(), i -> () -> pay(fact(ids.get(i), reference)));
     assertThat(results).filteredOn(PaymentResult.Applied.class::isInstance).hasSize(1);
     assertThat(results)
-        .filteredOn(result -> isRefused(result, OrderProblem.PAYMENT_REFERENCE_USED))
+        .filteredOn(result -> isRefused(result, PaymentProblem.PAYMENT_REFERENCE_USED))
         .hasSize(ids.size() - 1);
     assertThat(bench.count("payment", "provider_ref", reference)).isOne();
   }
@@ -176,7 +178,7 @@ class MarkPaidIT {
           assertThat(
                   isRefused(
                       orders.markPaid(TenantScope.of(TENANT), amount(1), Arrival.byApi()),
-                      OrderProblem.AMOUNT_MISMATCH))
+                      PaymentProblem.AMOUNT_MISMATCH))
               .isTrue();
           assertThat(isRefused(pay(fact("nothing", "r")), OrderProblem.ORDER_NOT_FOUND)).isTrue();
           assertThat(bench.transactionStatus()).isEqualTo(Status.STATUS_ACTIVE);
@@ -211,7 +213,7 @@ class MarkPaidIT {
   @Test
   void moneyThatCannotBeAppliedIsKeptOnceByTheQueueAndNeverByTheApi() {
     PaymentFact wrong = amount(99);
-    assertThat(isRefused(pay(wrong), OrderProblem.AMOUNT_MISMATCH)).isTrue();
+    assertThat(isRefused(pay(wrong), PaymentProblem.AMOUNT_MISMATCH)).isTrue();
     assertThat(bench.count("payment", "provider_ref", reference)).isZero();
     for (int delivery = 0; delivery < 2; delivery++) {
       assertThat(orders.markPaid(TenantScope.ALL, wrong, new Arrival(Door.QUEUE, "m-1", "{}")))
@@ -219,7 +221,7 @@ class MarkPaidIT {
     }
     assertThat(bench.count("payment", "provider_ref", reference)).isOne();
     assertThat(bench.count("payment", "order_id", orderId)).isZero();
-    assertThat(isRefused(pay(fact(orderId, reference)), OrderProblem.PAYMENT_REFERENCE_USED))
+    assertThat(isRefused(pay(fact(orderId, reference)), PaymentProblem.PAYMENT_REFERENCE_USED))
         .isTrue();
   }
 
@@ -240,7 +242,7 @@ class MarkPaidIT {
         .isEqualTo("PAID");
   }
 
-  private static boolean isRefused(PaymentResult result, OrderProblem reason) {
+  private static boolean isRefused(PaymentResult result, ProblemType reason) {
     return result instanceof PaymentResult.Refused refused && refused.refusal().problem() == reason;
   }
 

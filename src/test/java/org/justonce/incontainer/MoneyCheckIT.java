@@ -12,22 +12,22 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.justonce.accounting.report.ReconciliationReport;
 import org.justonce.application.BusinessTime;
 import org.justonce.application.TenantScope;
 import org.justonce.catalogue.Inventory;
 import org.justonce.catalogue.StockLevels;
+import org.justonce.order.DueResult;
 import org.justonce.order.OrderService;
 import org.justonce.order.PlaceResult;
 import org.justonce.order.UngatedCommands;
-import org.justonce.order.money.PaymentReversalService;
-import org.justonce.order.report.ReconciliationReport;
-import org.justonce.order.value.Arrival;
-import org.justonce.order.value.Decision;
-import org.justonce.order.value.Door;
-import org.justonce.order.value.DueResult;
-import org.justonce.order.value.PaymentFact;
-import org.justonce.order.value.PaymentReversalFact;
-import org.justonce.order.value.PlaceOrder;
+import org.justonce.order.command.PlaceOrder;
+import org.justonce.payment.Arrival;
+import org.justonce.payment.Decision;
+import org.justonce.payment.Door;
+import org.justonce.payment.PaymentFact;
+import org.justonce.payment.reversal.PaymentReversalFact;
+import org.justonce.refund.booking.PaymentReversalService;
 
 /** Tests that reconciling payments with orders does not deadlock with a concurrent transaction. */
 @InContainer

@@ -1,7 +1,7 @@
 package org.justonce.incontainer;
 
-import org.justonce.order.money.ResolutionResult;
-import org.justonce.order.value.OrderProblem;
+import org.justonce.correction.ResolutionResult;
+import org.justonce.platform.ProblemType;
 
 /** How operators' decisions can end. */
 final class Outcome {
@@ -16,7 +16,7 @@ final class Outcome {
     return result instanceof ResolutionResult.Resolved resolved && resolved.alreadyResolved();
   }
 
-  static boolean isRefused(ResolutionResult result, OrderProblem reason) {
+  static boolean isRefused(ResolutionResult result, ProblemType reason) {
     return result instanceof ResolutionResult.Refused refused
         && refused.refusal().problem() == reason;
   }

@@ -16,7 +16,7 @@ import org.justonce.catalogue.CatalogueProblem;
 import org.justonce.idempotency.RecordedCalls;
 import org.justonce.order.OrderService;
 import org.justonce.order.PlaceResult;
-import org.justonce.order.value.PlaceOrder;
+import org.justonce.order.command.PlaceOrder;
 
 @InContainer
 class RecordAndEffectIT {

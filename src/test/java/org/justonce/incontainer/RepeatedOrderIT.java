@@ -17,13 +17,13 @@ import org.justonce.application.TenantScope;
 import org.justonce.catalogue.Inventory;
 import org.justonce.order.OrderService;
 import org.justonce.order.PlaceResult;
-import org.justonce.order.money.RefundService;
-import org.justonce.order.value.Arrival;
-import org.justonce.order.value.OrderDetails;
-import org.justonce.order.value.PaymentFact;
-import org.justonce.order.value.PlaceOrder;
-import org.justonce.order.value.RefundOrder;
+import org.justonce.order.command.OrderDetails;
+import org.justonce.order.command.PlaceOrder;
+import org.justonce.payment.Arrival;
+import org.justonce.payment.PaymentFact;
 import org.justonce.platform.CommonProblem;
+import org.justonce.refund.RefundOrder;
+import org.justonce.refund.request.RefundService;
 
 /** Tests that placing a duplicate order cannot deadlock with calls that restock the original. */
 @InContainer

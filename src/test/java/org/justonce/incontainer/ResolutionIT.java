@@ -15,19 +15,20 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.justonce.application.TenantScope;
+import org.justonce.correction.ResolutionResult;
+import org.justonce.order.OrderProblem;
 import org.justonce.order.OrderService;
 import org.justonce.order.PaymentResult;
 import org.justonce.order.PlaceResult;
 import org.justonce.order.UngatedCommands;
-import org.justonce.order.money.ResolutionResult;
+import org.justonce.order.command.PlaceOrder;
 import org.justonce.order.query.OrderQueries;
 import org.justonce.order.query.PaymentQueries;
-import org.justonce.order.value.Arrival;
-import org.justonce.order.value.Decision;
-import org.justonce.order.value.Door;
-import org.justonce.order.value.OrderProblem;
-import org.justonce.order.value.PaymentFact;
-import org.justonce.order.value.PlaceOrder;
+import org.justonce.payment.Arrival;
+import org.justonce.payment.Decision;
+import org.justonce.payment.Door;
+import org.justonce.payment.PaymentFact;
+import org.justonce.payment.PaymentProblem;
 
 /** What operators decide, its transaction and its rivals. */
 @InContainer
@@ -111,7 +112,7 @@ class ResolutionIT {
                 resolutions.markRefunded(paymentId, LATER),
                 resolutions.dismiss(paymentId, LATER),
                 resolutions.apply(paymentId, place(), null, false, LATER)))
-        .allMatch(result -> Outcome.isRefused(result, OrderProblem.PAYMENT_STATE_CONFLICT));
+        .allMatch(result -> Outcome.isRefused(result, PaymentProblem.PAYMENT_STATE_CONFLICT));
     assertPaidOnce();
     assertThat(trail()).hasSize(3);
   }
@@ -136,7 +137,7 @@ class ResolutionIT {
             List.of(
                 resolutions.apply(own, orderId, null, false, DECISION),
                 resolutions.markRefunded(own, DECISION)))
-        .allMatch(result -> Outcome.isRefused(result, OrderProblem.PAYMENT_STATE_CONFLICT));
+        .allMatch(result -> Outcome.isRefused(result, PaymentProblem.PAYMENT_STATE_CONFLICT));
   }
 
   @Test
@@ -147,7 +148,7 @@ class ResolutionIT {
             ids.size(), i -> () -> resolutions.apply(paymentId, ids.get(i), null, false, DECISION));
     assertThat(results).filteredOn(Outcome::isDone).hasSize(1);
     assertThat(results)
-        .filteredOn(result -> Outcome.isRefused(result, OrderProblem.PAYMENT_STATE_CONFLICT))
+        .filteredOn(result -> Outcome.isRefused(result, PaymentProblem.PAYMENT_STATE_CONFLICT))
         .hasSize(ids.size() - 1);
     assertThat(ids.stream().filter(id -> bench.count("payment", "order_id", id) == 1)).hasSize(1);
   }
@@ -184,7 +185,7 @@ class ResolutionIT {
               apply(orderId);
               return meanwhile(() -> apply(other));
             });
-    assertThat(Outcome.isRefused(Crowd.result(second), OrderProblem.PAYMENT_STATE_CONFLICT))
+    assertThat(Outcome.isRefused(Crowd.result(second), PaymentProblem.PAYMENT_STATE_CONFLICT))
         .isTrue();
     assertThat(bench.count("payment", "order_id", other)).isZero();
     assertPaidOnce();
@@ -246,7 +247,7 @@ class ResolutionIT {
               assertThat(
                       Outcome.isRefused(
                           resolutions.apply(claiming, orderId, null, false, DECISION),
-                          OrderProblem.AMOUNT_MISMATCH))
+                          PaymentProblem.AMOUNT_MISMATCH))
                   .isTrue();
               return waiting;
             });

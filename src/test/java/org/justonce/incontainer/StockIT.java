@@ -24,9 +24,9 @@ import org.justonce.messaging.Outbox;
 import org.justonce.order.ChangeResult;
 import org.justonce.order.OrderService;
 import org.justonce.order.PlaceResult;
-import org.justonce.order.value.Arrival;
-import org.justonce.order.value.OrderDetails;
-import org.justonce.order.value.PlaceOrder;
+import org.justonce.order.command.OrderDetails;
+import org.justonce.order.command.PlaceOrder;
+import org.justonce.payment.Arrival;
 
 @InContainer
 class StockIT {

@@ -12,20 +12,22 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.justonce.application.TenantScope;
+import org.justonce.correction.FoundData;
+import org.justonce.correction.ResolutionResult;
+import org.justonce.order.OrderProblem;
 import org.justonce.order.OrderService;
 import org.justonce.order.PaymentResult;
 import org.justonce.order.PlaceResult;
 import org.justonce.order.UngatedCommands;
-import org.justonce.order.money.ResolutionResult;
+import org.justonce.order.command.PlaceOrder;
 import org.justonce.order.query.OrderQueries;
 import org.justonce.order.query.PaymentQueries;
-import org.justonce.order.value.Arrival;
-import org.justonce.order.value.Decision;
-import org.justonce.order.value.Door;
-import org.justonce.order.value.FoundData;
-import org.justonce.order.value.OrderProblem;
-import org.justonce.order.value.PaymentFact;
-import org.justonce.order.value.PlaceOrder;
+import org.justonce.payment.Arrival;
+import org.justonce.payment.Decision;
+import org.justonce.payment.Door;
+import org.justonce.payment.PaymentFact;
+import org.justonce.payment.PaymentProblem;
+import org.justonce.platform.ProblemType;
 
 /** What operators decide about events without readable data. */
 @InContainer
@@ -99,7 +101,7 @@ class UnreadablePaymentIT {
                 resolutions.apply(paymentId, other, found, false, DECISION),
                 resolutions.dismiss(paymentId, DECISION),
                 resolutions.markRefunded(paymentId, DECISION)))
-        .allMatch(result -> isRefused(result, OrderProblem.PAYMENT_STATE_CONFLICT));
+        .allMatch(result -> isRefused(result, PaymentProblem.PAYMENT_STATE_CONFLICT));
     assertPaidOnce();
   }
 
@@ -121,7 +123,7 @@ class UnreadablePaymentIT {
 
   @Test
   void whatAnyDoorRefusesIsRefusedAndTheEventStays() throws Exception {
-    assertThat(isRefused(apply(new FoundData("r", 1, "EUR")), OrderProblem.AMOUNT_MISMATCH))
+    assertThat(isRefused(apply(new FoundData("r", 1, "EUR")), PaymentProblem.AMOUNT_MISMATCH))
         .isTrue();
     assertThat(
             isRefused(
@@ -130,7 +132,7 @@ class UnreadablePaymentIT {
         .isTrue();
     PaymentResult elsewhere = orders.markPaid(TenantScope.ALL, fact(place()), Arrival.byApi());
     assertThat(elsewhere).isInstanceOf(PaymentResult.Applied.class);
-    assertThat(isRefused(apply(found), OrderProblem.PAYMENT_REFERENCE_USED)).isTrue();
+    assertThat(isRefused(apply(found), PaymentProblem.PAYMENT_REFERENCE_USED)).isTrue();
     orders.cancel(TenantScope.of("acme"), orderId, Arrival.byApi());
     assertThat(isRefused(apply(new FoundData("s", 200, "EUR")), OrderProblem.ORDER_STATE_CONFLICT))
         .isTrue();
@@ -149,7 +151,8 @@ class UnreadablePaymentIT {
     assertThat(resolutions.apply(readable, orderId, found, false, DECISION))
         .isInstanceOf(ResolutionResult.Invalid.class);
     assertThat(
-            isRefused(resolutions.dismiss(readable, DECISION), OrderProblem.PAYMENT_STATE_CONFLICT))
+            isRefused(
+                resolutions.dismiss(readable, DECISION), PaymentProblem.PAYMENT_STATE_CONFLICT))
         .isTrue();
     assertThat(bench.count("payment", "order_id", orderId)).isZero();
   }
@@ -158,7 +161,7 @@ class UnreadablePaymentIT {
   void anEventWithoutMoneyIsDismissedAndThenNotApplied() {
     assertThat(Outcome.isDone(resolutions.dismiss(paymentId, DECISION))).isTrue();
     assertThat(Outcome.isRepeated(resolutions.dismiss(paymentId, DECISION))).isTrue();
-    assertThat(isRefused(apply(found), OrderProblem.PAYMENT_STATE_CONFLICT)).isTrue();
+    assertThat(isRefused(apply(found), PaymentProblem.PAYMENT_STATE_CONFLICT)).isTrue();
     assertThat(bench.count("payment", "order_id", orderId)).isZero();
   }
 
@@ -166,7 +169,7 @@ class UnreadablePaymentIT {
     return resolutions.apply(paymentId, orderId, data, false, DECISION);
   }
 
-  private static boolean isRefused(ResolutionResult result, OrderProblem reason) {
+  private static boolean isRefused(ResolutionResult result, ProblemType reason) {
     return Outcome.isRefused(result, reason);
   }
 

@@ -21,11 +21,9 @@ import org.justonce.application.TenantScope;
 import org.justonce.application.json.RequestDocument;
 import org.justonce.catalogue.Product;
 import org.justonce.catalogue.PutProduct;
-import org.justonce.order.money.RefundResult;
-import org.justonce.order.value.Arrival;
-import org.justonce.order.value.PaymentFact;
-import org.justonce.order.value.PlaceOrder;
-import org.justonce.order.value.RefundOrder;
+import org.justonce.order.command.PlaceOrder;
+import org.justonce.payment.Arrival;
+import org.justonce.payment.PaymentFact;
 import org.justonce.platform.FieldError;
 import org.justonce.platform.OnEachDatabase;
 import org.justonce.platform.OnEachDatabase.BeforeDatabase;
@@ -33,6 +31,8 @@ import org.justonce.platform.ProblemException;
 import org.justonce.platform.Rivals;
 import org.justonce.platform.StoredInstant;
 import org.justonce.platform.TestDatabase;
+import org.justonce.refund.RefundOrder;
+import org.justonce.refund.RefundResult;
 
 /** Tests invoices, which reserve no stock: their lines have no product, or an untracked one. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

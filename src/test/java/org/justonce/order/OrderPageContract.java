@@ -16,16 +16,17 @@ import org.junit.jupiter.api.Test;
 import org.justonce.application.TenantScope;
 import org.justonce.application.paging.ListCursor;
 import org.justonce.catalogue.Product;
+import org.justonce.order.command.OrderDetails;
+import org.justonce.order.query.OrderFilter;
 import org.justonce.order.query.OrderList;
-import org.justonce.order.value.AmountRule;
-import org.justonce.order.value.Arrival;
-import org.justonce.order.value.Door;
-import org.justonce.order.value.OrderDetails;
-import org.justonce.order.value.OrderFilter;
-import org.justonce.order.value.OrderProblem;
-import org.justonce.order.value.OrderStatus;
-import org.justonce.order.value.PaymentFact;
-import org.justonce.order.value.ProviderTenants;
+import org.justonce.payment.AmountRule;
+import org.justonce.payment.Arrival;
+import org.justonce.payment.Door;
+import org.justonce.payment.PaymentFact;
+import org.justonce.payment.PaymentProblem;
+import org.justonce.payment.PaymentStore;
+import org.justonce.payment.ProviderTenants;
+import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.TestDatabase;
 
@@ -176,13 +177,20 @@ abstract class OrderPageContract {
     String reference = "ref-" + tenant;
     database.run(
         em -> {
-          PaymentStore ledger = new PaymentStore(em, new ProviderTenants(name -> Optional.empty()));
-          ledger.recordNew(fact("one", reference, all.get(0)), Door.API, START);
+          PaymentStore ledger =
+              new PaymentStore(em, new Database(em), new ProviderTenants(name -> Optional.empty()));
+          ledger.tryInsertApplied(fact("one", reference, all.get(0)), Door.API, START);
           Arrival arrival = new Arrival(Door.QUEUE, "m-1", "{}");
-          ledger.recordUnapplied(
-              fact("two", reference, all.get(1)), arrival, START, OrderProblem.AMOUNT_MISMATCH);
-          ledger.recordUnapplied(
-              fact("three", reference, "no-order"), arrival, START, OrderProblem.ORDER_NOT_FOUND);
+          ledger.tryInsertUnapplied(
+              fact("two", reference, all.get(1)),
+              PaymentProblem.AMOUNT_MISMATCH.code(),
+              arrival,
+              START);
+          ledger.tryInsertUnapplied(
+              fact("three", reference, "no-order"),
+              OrderProblem.ORDER_NOT_FOUND.code(),
+              arrival,
+              START);
         });
     assertThat(
             found(

@@ -9,9 +9,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.justonce.application.TenantScope;
 import org.justonce.application.paging.ListCursor;
+import org.justonce.order.query.OrderFilter;
 import org.justonce.order.query.OrderList;
-import org.justonce.order.value.OrderFilter;
-import org.justonce.order.value.OrderStatus;
 import org.justonce.platform.Database;
 import org.justonce.platform.OnPostgres;
 

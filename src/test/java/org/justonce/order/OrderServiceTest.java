@@ -16,11 +16,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.justonce.application.TenantScope;
-import org.justonce.order.money.ResolutionResult;
-import org.justonce.order.value.Arrival;
-import org.justonce.order.value.Decision;
-import org.justonce.order.value.Door;
-import org.justonce.order.value.PaymentFact;
+import org.justonce.correction.ResolutionResult;
+import org.justonce.payment.Arrival;
+import org.justonce.payment.Decision;
+import org.justonce.payment.Door;
+import org.justonce.payment.PaymentFact;
 import org.justonce.platform.OnEachDatabase;
 import org.justonce.platform.OnEachDatabase.BeforeDatabase;
 import org.justonce.platform.Rivals;
@@ -76,6 +76,35 @@ class OrderServiceTest {
   private void backdateExpiry() {
     database.execute(
         "UPDATE customer_order SET expires_at = '2020-01-01 00:00:00' WHERE id = '" + order + "'");
+  }
+
+  /**
+   * The order costs 200. Before the attempt, "first" has paid it or another order, or it was
+   * cancelled.
+   */
+  @ParameterizedTest
+  @CsvSource({
+    "open,      API,      first,  200, applied",
+    "open,      API,      first,  199, amount-mismatch",
+    "paid,      API,      first,  200, already-paid",
+    "paid,      API,      first,  199, amount-mismatch",
+    "paid,      CALLBACK, first,  199, already-paid",
+    "paid,      API,      second, 200, order-state-conflict",
+    "paid,      OPERATOR, second, 200, order-state-conflict",
+    "cancelled, API,      first,  199, order-state-conflict",
+    "other,     API,      first,  200, payment-reference-used",
+    "other,     API,      first,  199, payment-reference-used"
+  })
+  void eachCaseOfAPaymentHasItsResult(
+      String before, Door channel, String reference, long amountMinor, String result) {
+    switch (before) {
+      case "paid" -> pay(Door.API, order, "first", 200);
+      case "other" -> pay(Door.API, shop.placeOrder(sku, 2, false), "first", 200);
+      case "cancelled" -> shop.orders.cancel(TenantScope.ALL, order, Arrival.byApi());
+      default -> {}
+    }
+
+    assertThat(pay(channel, order, reference, amountMinor)).isEqualTo(result);
   }
 
   @Test

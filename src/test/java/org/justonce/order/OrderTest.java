@@ -13,11 +13,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.justonce.order.value.AmountRule;
-import org.justonce.order.value.OrderDetails;
-import org.justonce.order.value.OrderProblem;
-import org.justonce.order.value.OrderStatus;
-import org.justonce.order.value.PaymentFact;
+import org.justonce.order.command.OrderDetails;
+import org.justonce.payment.AmountRule;
+import org.justonce.payment.Payment;
+import org.justonce.payment.PaymentFact;
+import org.justonce.payment.PaymentProblem;
 
 class OrderTest {
 
@@ -56,7 +56,7 @@ class OrderTest {
   /** The payment was read after the order, and has been applied in between. */
   @Test
   void anOrderThatWasReadBeforeItsPaymentIsShownWithout() {
-    assertThat(OrderView.paymentOf(order(), new Payment())).isNull();
+    assertThat(OrderView.paymentOf(order(), new Payment() {})).isNull();
   }
 
   @Test
@@ -79,7 +79,7 @@ class OrderTest {
     assertThat(order.refusalToAllocate(fact, AmountRule.MUST_FIT))
         .hasValueSatisfying(
             refusal -> {
-              assertThat(refusal.problem()).isEqualTo(OrderProblem.AMOUNT_MISMATCH);
+              assertThat(refusal.problem()).isEqualTo(PaymentProblem.AMOUNT_MISMATCH);
               assertThat(refusal.detail()).contains("100 EUR");
             });
     assertThatThrownBy(() -> order.markPaid(fact, AmountRule.MUST_FIT))

@@ -16,12 +16,14 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.justonce.catalogue.Product;
-import org.justonce.order.value.Arrival;
-import org.justonce.order.value.Door;
-import org.justonce.order.value.OrderDetails;
-import org.justonce.order.value.OrderProblem;
-import org.justonce.order.value.PaymentFact;
-import org.justonce.order.value.ProviderTenants;
+import org.justonce.order.command.OrderDetails;
+import org.justonce.payment.Arrival;
+import org.justonce.payment.Door;
+import org.justonce.payment.Payment;
+import org.justonce.payment.PaymentFact;
+import org.justonce.payment.PaymentStore;
+import org.justonce.payment.ProviderTenants;
+import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.OnEachDatabase;
 import org.justonce.platform.Rivals;
@@ -54,8 +56,8 @@ class PaymentStoreTest {
     database.run(
         em -> {
           Payment payment = ledger(em).find(fact).orElseThrow();
-          assertThat(payment.isAppliedTo(em.find(Order.class, orderId))).isTrue();
-          assertThat(payment.isAppliedTo(em.find(Order.class, otherOrderId))).isFalse();
+          assertThat(payment.isAppliedTo(orderId)).isTrue();
+          assertThat(payment.isAppliedTo(otherOrderId)).isFalse();
           assertThat(payment.provider()).isEqualTo("demo");
           assertThat(payment.providerRef()).isEqualTo(reference);
           assertThat(payment.amountMinor()).isEqualTo(100);
@@ -101,7 +103,7 @@ class PaymentStoreTest {
     String sku = UUID.randomUUID().toString();
     database.run(
         em -> {
-          assertThat(ledger(em).recordNew(fact(otherOrderId), Door.API, NOW)).isEmpty();
+          assertThat(ledger(em).tryInsertApplied(fact(otherOrderId), Door.API, NOW)).isEmpty();
           em.persist(new Product(sku, "EUR", 1, 1));
         });
     assertThat(database.number("SELECT count(*) FROM product WHERE sku = '" + sku + "'")).isOne();
@@ -116,11 +118,11 @@ class PaymentStoreTest {
                 database.commit(
                     em ->
                         ledger(em)
-                            .recordUnapplied(
+                            .tryInsertUnapplied(
                                 fact,
+                                OrderProblem.ORDER_NOT_FOUND.code(),
                                 new Arrival(Door.QUEUE, "m-1", event),
-                                NOW,
-                                OrderProblem.ORDER_NOT_FOUND)))
+                                NOW)))
         .isTrue();
     assertThat(
             database.number(
@@ -135,8 +137,8 @@ class PaymentStoreTest {
     database.run(
         em -> {
           Payment payment = ledger(em).find(fact).orElseThrow();
-          assertThat(payment.isAppliedTo(em.find(Order.class, orderId))).isFalse();
-          assertThat(ledger(em).recordNew(fact(orderId), Door.API, NOW)).isEmpty();
+          assertThat(payment.isAppliedTo(orderId)).isFalse();
+          assertThat(ledger(em).tryInsertApplied(fact(orderId), Door.API, NOW)).isEmpty();
         });
   }
 
@@ -169,7 +171,7 @@ class PaymentStoreTest {
     Future<Boolean> second =
         database.commit(
             em -> {
-              ledger(em).recordNew(fact(orderId), Door.API, NOW);
+              ledger(em).tryInsertApplied(fact(orderId), Door.API, NOW);
               return applyMeanwhile();
             });
     assertThat(Rivals.result(second)).isFalse();
@@ -180,7 +182,7 @@ class PaymentStoreTest {
     Future<Boolean> second =
         database.rollBack(
             em -> {
-              ledger(em).recordNew(fact(orderId), Door.API, NOW);
+              ledger(em).tryInsertApplied(fact(orderId), Door.API, NOW);
               return applyMeanwhile();
             });
     assertThat(Rivals.result(second)).isTrue();
@@ -193,18 +195,18 @@ class PaymentStoreTest {
   }
 
   private boolean apply(PaymentFact fact) {
-    return database.commit(em -> ledger(em).recordNew(fact, Door.API, NOW).isPresent());
+    return database.commit(em -> ledger(em).tryInsertApplied(fact, Door.API, NOW).isPresent());
   }
 
   private boolean keep(PaymentFact fact) {
     return database.commit(
         em ->
             ledger(em)
-                .recordUnapplied(
+                .tryInsertUnapplied(
                     fact,
+                    OrderProblem.ORDER_STATE_CONFLICT.code(),
                     new Arrival(Door.QUEUE, "m-1", "{}"),
-                    NOW,
-                    OrderProblem.ORDER_STATE_CONFLICT));
+                    NOW));
   }
 
   private long rows() {
@@ -216,7 +218,7 @@ class PaymentStoreTest {
   }
 
   private static PaymentStore ledger(EntityManager em) {
-    return new PaymentStore(em, new ProviderTenants(name -> Optional.empty()));
+    return new PaymentStore(em, new Database(em), new ProviderTenants(name -> Optional.empty()));
   }
 
   private String placeOrder() {
@@ -257,8 +259,8 @@ class PaymentStoreTest {
     Arrival second = new Arrival(Door.CALLBACK, "m-2", "{\"data\":{}}");
     database.commit(
         em -> {
-          ledger(em).recordUnreadable("demo", null, first, NOW);
-          ledger(em).recordUnreadable("demo", "some order", second, NOW);
+          ledger(em).insertUnreadable("demo", null, first, NOW);
+          ledger(em).insertUnreadable("demo", "some order", second, NOW);
           return null;
         });
     assertThat(

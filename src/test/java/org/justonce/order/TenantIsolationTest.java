@@ -12,23 +12,22 @@ import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.justonce.application.Refusal;
 import org.justonce.application.TenantScope;
 import org.justonce.application.paging.TimeSlice;
-import org.justonce.order.money.RefundResult;
-import org.justonce.order.value.Arrival;
-import org.justonce.order.value.AuthorizationFact;
-import org.justonce.order.value.CapturePayment;
-import org.justonce.order.value.Door;
-import org.justonce.order.value.DueResult;
-import org.justonce.order.value.ExtendOrder;
-import org.justonce.order.value.PaymentFact;
-import org.justonce.order.value.PlaceOrder;
-import org.justonce.order.value.RefundOrder;
-import org.justonce.order.value.RefundView;
-import org.justonce.order.value.Refusal;
+import org.justonce.order.command.CapturePayment;
+import org.justonce.order.command.ExtendOrder;
+import org.justonce.order.command.PlaceOrder;
+import org.justonce.payment.Arrival;
+import org.justonce.payment.Door;
+import org.justonce.payment.PaymentFact;
+import org.justonce.payment.hold.AuthorizationFact;
 import org.justonce.platform.OnEachDatabase;
 import org.justonce.platform.OnEachDatabase.BeforeDatabase;
 import org.justonce.platform.TestDatabase;
+import org.justonce.refund.RefundOrder;
+import org.justonce.refund.RefundResult;
+import org.justonce.refund.RefundView;
 
 /**
  * Tests that the services hide an order from other tenants. Each call is then made for the order's
@@ -72,7 +71,7 @@ class TenantIsolationTest {
   @Test
   void onlyTheOwnerLearnsTheAmountDue() {
     assertThat(shop.orders.lockDue(OTHER_TENANT, orderId))
-        .isEqualTo(new DueResult.Refused(Refusal.orderNotFound(orderId)));
+        .isEqualTo(new DueResult.Refused(OrderProblem.notFound(orderId)));
     assertThat(shop.orders.lockDue(OWNER, orderId)).isInstanceOf(DueResult.Due.class);
   }
 
@@ -157,7 +156,7 @@ class TenantIsolationTest {
     assertThat(otherTenantsResult)
         .isInstanceOfSatisfying(
             Refusal.Result.class,
-            rejected -> assertThat(rejected.refusal()).isEqualTo(Refusal.orderNotFound(orderId)));
+            rejected -> assertThat(rejected.refusal()).isEqualTo(OrderProblem.notFound(orderId)));
     assertThat(shop.orderJson(orderId)).isEqualTo(orderBefore);
     assertThat(historyOutcomes()).containsExactlyInAnyOrderElementsOf(historyBefore);
     Object ownersResult = command.apply(OWNER);

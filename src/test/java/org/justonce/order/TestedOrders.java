@@ -4,45 +4,51 @@ import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import jakarta.persistence.EntityManager;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.justonce.accounting.journal.JournalJobs;
+import org.justonce.accounting.journal.JournalPosting;
+import org.justonce.accounting.journal.JournalQueries;
 import org.justonce.application.TenantScope;
 import org.justonce.application.json.RequestDocument;
 import org.justonce.catalogue.Product;
 import org.justonce.catalogue.StockLevels;
 import org.justonce.catalogue.TestedCatalogue;
+import org.justonce.correction.CorrectionService;
+import org.justonce.correction.PaymentMerges;
+import org.justonce.correction.PaymentResolutionService;
+import org.justonce.correction.PaymentSplitService;
 import org.justonce.endpoint.TestWebhookQueues;
 import org.justonce.it.rig.JsonText;
 import org.justonce.messaging.TestedMessaging;
-import org.justonce.order.authorization.AuthorizationStore;
-import org.justonce.order.job.JournalJobs;
-import org.justonce.order.journal.JournalPosting;
-import org.justonce.order.journal.JournalQueries;
-import org.justonce.order.money.CorrectionService;
-import org.justonce.order.money.JournalCatchUp;
-import org.justonce.order.money.PaymentMerges;
-import org.justonce.order.money.PaymentResolutionService;
-import org.justonce.order.money.PaymentReversalService;
-import org.justonce.order.money.PaymentSplitService;
-import org.justonce.order.money.ReceiptLinker;
-import org.justonce.order.money.RefundOutcomeService;
-import org.justonce.order.money.RefundService;
-import org.justonce.order.money.RefundStore;
-import org.justonce.order.money.UnappliedPayments;
+import org.justonce.order.command.OrderDetails;
+import org.justonce.order.command.PlaceOrder;
+import org.justonce.order.erasure.MetadataErasure;
 import org.justonce.order.query.OrderQueries;
 import org.justonce.order.query.PaymentQueries;
 import org.justonce.order.reference.OrderReferenceStore;
 import org.justonce.order.search.MetadataIndex;
 import org.justonce.order.stock.StockLevelQueries;
-import org.justonce.order.value.OrderDetails;
-import org.justonce.order.value.PlaceOrder;
-import org.justonce.order.value.ProviderTenants;
+import org.justonce.payment.PaymentStore;
+import org.justonce.payment.ProviderTenants;
+import org.justonce.payment.hold.AuthorizationStore;
+import org.justonce.payment.receipt.ReceiptStore;
+import org.justonce.payment.reversal.PaymentReversalStore;
 import org.justonce.platform.Database;
 import org.justonce.platform.SqlQuery;
 import org.justonce.platform.StoredInstant;
 import org.justonce.platform.TestDatabase;
 import org.justonce.platform.Transactions;
+import org.justonce.refund.RefundStore;
+import org.justonce.refund.booking.PaymentReversalService;
+import org.justonce.refund.booking.RefundOutcomeService;
+import org.justonce.refund.request.RefundService;
+import org.justonce.refund.request.UnappliedRefundService;
+import org.justonce.upgrade.JournalCatchUp;
+import org.justonce.upgrade.ReceiptLinker;
+import org.justonce.upgrade.UpgradeJobs;
 
 /** The order and refund services on a test database, wired as the container wires them. */
 public final class TestedOrders {
@@ -61,6 +67,8 @@ public final class TestedOrders {
   public final JournalPosting journalPosting;
   public final JournalCatchUp journalCatchUp;
   public final JournalJobs journalJobs;
+  public final UpgradeJobs upgradeJobs;
+  public final PaymentReversalStore reversalStore;
   public final JournalQueries journal;
   public final UngatedCommands ungated;
   public final MetadataErasure metadataErasure;
@@ -68,6 +76,7 @@ public final class TestedOrders {
   public final RefundService refunds;
   public final RefundOutcomeService refundOutcomes;
   public final UnappliedPayments unappliedPayments;
+  public final UnappliedRefundService unappliedRefunds;
   public final PaymentResolutionService resolutions;
   public final PaymentReversalService reversals;
 
@@ -85,38 +94,45 @@ public final class TestedOrders {
     Database database = transactions.database;
     stockLevels = new StockLevelQueries(entities);
     stock = new TestedCatalogue(transactions, stockLevels);
+
+    ProviderTenants tenants =
+        new ProviderTenants(
+            name -> Optional.of("globex").filter(any -> name.endsWith("of-globex.tenants")));
+    PaymentStore payments = new PaymentStore(entities, new Database(entities), tenants);
     OrderStore store =
         new OrderStore(
             entities,
             new OrderReader(testDatabase.dataSource()),
+            payments,
             new MetadataIndex("email"),
             TestedMessaging.outbox(transactions),
             TestWebhookQueues.webhookSubscribers(),
             database,
             transactions.postponedChanges);
-    ProviderTenants tenants =
-        new ProviderTenants(
-            name -> Optional.of("globex").filter(any -> name.endsWith("of-globex.tenants")));
-    PaymentStore payments = new PaymentStore(entities, tenants);
     OrderHistory history = new OrderHistory(entities);
-    PaymentReversalStore reversalStore = new PaymentReversalStore(entities, database);
+    reversalStore = new PaymentReversalStore(entities, database);
     Reservations reservations = new Reservations(stock.inventory(), store, database);
-    RefundStore refundStore =
-        transactions.proxyOf(RefundStore.class, new RefundStore(entities, database));
+    RefundStore refundStore = new RefundStore(entities, database);
     AuthorizationStore holdStore = new AuthorizationStore(entities, database);
     AuthorizationLifecycle holds =
         new AuthorizationLifecycle(holdStore, store, payments, history, Transactions.noOpEvent());
-    ReceiptLocks locks = new ReceiptLocks(store, payments);
+    ReceiptStore receipts = new ReceiptStore(payments, reversalStore, database);
+    ReceiptLocks locks = new ReceiptLocks(store, receipts);
     ReceiptBookkeeper bookkeeper =
         new ReceiptBookkeeper(
-            store, payments, reversalStore, history, holdStore, holds, Transactions.noOpEvent());
+            store, receipts, reversalStore, history, holdStore, holds, Transactions.noOpEvent());
     Allocations allocations = new Allocations(store, payments, bookkeeper, history, holds, tenants);
-    Claims claims = new Claims(store, payments, locks, allocations, bookkeeper, history);
+    UnconfirmedPayments unconfirmed =
+        new UnconfirmedPayments(store, payments, receipts, locks, bookkeeper, history);
+    UnappliedPayments unapplied =
+        new UnappliedPayments(
+            store, payments, receipts, locks, unconfirmed, bookkeeper, history, tenants);
     OrderSettlement settlement =
         new OrderSettlement(
-            store, payments, allocations, claims, bookkeeper, history, holds, tenants);
+            store, payments, locks, allocations, bookkeeper, holds, unapplied, history, tenants);
     paymentQueries =
-        transactions.proxyOf(PaymentQueries.class, new PaymentQueries(payments, database));
+        transactions.proxyOf(
+            PaymentQueries.class, new PaymentQueries(payments, receipts, database));
     references = new OrderReferenceStore(entities, database);
     OrderPlacement placement =
         new OrderPlacement(
@@ -130,7 +146,7 @@ public final class TestedOrders {
     earlyPayments =
         transactions.proxyOf(
             EarlyPayments.class,
-            new EarlyPayments(store, payments, locks, allocations, bookkeeper, database));
+            new EarlyPayments(store, locks, allocations, bookkeeper, database));
     orders =
         transactions.proxyOf(
             OrderService.class,
@@ -140,11 +156,10 @@ public final class TestedOrders {
                 settlement,
                 earlyPayments,
                 reservations,
-                payments,
+                unapplied,
                 new OrderTermination(
                     store,
                     reservations,
-                    payments,
                     locks,
                     bookkeeper,
                     holds,
@@ -154,13 +169,14 @@ public final class TestedOrders {
                 Transactions.noOpEvent()));
     queries =
         transactions.proxyOf(
-            OrderQueries.class, new OrderQueries(entities, store, payments, database));
+            OrderQueries.class, new OrderQueries(entities, store, payments, receipts, database));
     refunds =
         transactions.proxyOf(
             RefundService.class,
             new RefundService(
                 store,
                 locks,
+                receipts,
                 bookkeeper,
                 refundStore,
                 history,
@@ -169,91 +185,61 @@ public final class TestedOrders {
                 database,
                 Transactions.noOpEvent(),
                 Transactions.noOpEvent()));
-    unappliedPayments =
-        transactions.proxyOf(
-            UnappliedPayments.class,
-            new UnappliedPayments(
-                store,
-                payments,
-                locks,
-                claims,
-                bookkeeper,
-                refundStore,
-                Transactions.noOpEvent(),
-                tenants));
+    unappliedPayments = unapplied;
+    unappliedRefunds =
+        new UnappliedRefundService(store, payments, locks, refundStore, Transactions.noOpEvent());
     resolutions =
-        transactions.proxyOf(
-            PaymentResolutionService.class,
-            new PaymentResolutionService(
-                store, orders, payments, locks, allocations, bookkeeper, history, tenants));
+        new PaymentResolutionService(
+            store, orders, payments, locks, allocations, bookkeeper, history, tenants);
     reversals =
-        transactions.proxyOf(
-            PaymentReversalService.class,
-            new PaymentReversalService(
-                store, payments, locks, bookkeeper, reversalStore, refundStore, history, database));
+        new PaymentReversalService(
+            store, payments, locks, bookkeeper, reversalStore, refundStore, history, database);
     refundOutcomes =
         transactions.proxyOf(
             RefundOutcomeService.class,
             new RefundOutcomeService(
-                store,
-                payments,
-                locks,
-                bookkeeper,
-                reversalStore,
-                reversals,
-                refundStore,
-                history,
-                database));
+                store, receipts, locks, bookkeeper, reversalStore, refundStore, history, database));
     metadataErasure =
         transactions.proxyOf(MetadataErasure.class, new MetadataErasure(store, database));
-    splits =
-        transactions.proxyOf(
-            PaymentSplitService.class,
-            new PaymentSplitService(store, payments, locks, allocations, bookkeeper));
+    splits = new PaymentSplitService(store, payments, locks, allocations, bookkeeper);
     captures =
         transactions.proxyOf(
-            CaptureService.class,
-            new CaptureService(store, holds, payments, Transactions.noOpEvent()));
+            CaptureService.class, new CaptureService(store, holds, Transactions.noOpEvent()));
     authorizations =
-        transactions.proxyOf(
-            AuthorizationService.class,
-            new AuthorizationService(
-                store, payments, holdStore, holds, allocations, claims, bookkeeper, tenants));
+        new AuthorizationService(store, locks, holdStore, holds, allocations, bookkeeper, tenants);
     releases =
         transactions.proxyOf(
-            ReleaseService.class,
-            new ReleaseService(store, payments, holdStore, holds, locks, bookkeeper));
+            ReleaseService.class, new ReleaseService(store, holdStore, holds, locks, bookkeeper));
     deadlines =
-        transactions.proxyOf(
-            DeadlineService.class, new DeadlineService(store, placement, payments, history));
+        transactions.proxyOf(DeadlineService.class, new DeadlineService(store, placement, history));
     corrections =
-        transactions.proxyOf(
-            CorrectionService.class,
-            new CorrectionService(
-                store,
-                payments,
-                locks,
-                allocations,
-                new PaymentMerges(store, payments, locks, allocations, claims, bookkeeper, tenants),
-                bookkeeper,
-                resolutions,
-                history));
+        new CorrectionService(
+            store,
+            payments,
+            receipts,
+            locks,
+            allocations,
+            new PaymentMerges(
+                store, payments, locks, allocations, unconfirmed, bookkeeper, tenants),
+            bookkeeper,
+            resolutions,
+            history);
     linker =
-        transactions.proxyOf(
-            ReceiptLinker.class, new ReceiptLinker(payments, locks, bookkeeper, database));
+        transactions.proxyOf(ReceiptLinker.class, new ReceiptLinker(locks, bookkeeper, database));
     journalPosting =
         transactions.proxyOf(
             JournalPosting.class, new JournalPosting(database, StoredInstant::now));
     journalCatchUp =
-        transactions.proxyOf(JournalCatchUp.class, new JournalCatchUp(payments, locks, database));
-    journalJobs = new JournalJobs(journalCatchUp, journalPosting);
+        transactions.proxyOf(JournalCatchUp.class, new JournalCatchUp(receipts, locks, database));
+    journalJobs = new JournalJobs(journalPosting);
+    upgradeJobs = new UpgradeJobs(journalCatchUp, journalPosting, journalJobs);
     journal =
         transactions.proxyOf(JournalQueries.class, new JournalQueries(database, journalPosting));
     ungated =
         transactions.proxyOf(
             UngatedCommands.class,
             new UngatedCommands(
-                resolutions, splits, unappliedPayments, refundOutcomes, corrections));
+                resolutions, splits, unappliedRefunds, refundOutcomes, corrections));
   }
 
   /** Creates a product that costs 100 minor units of EUR, and returns its SKU. */
@@ -278,6 +264,18 @@ public final class TestedOrders {
   public String placeOrder(String tenant, String body) {
     PlaceResult result = orders.place(tenant, PlaceOrder.read(new RequestDocument(json(body))));
     return ((PlaceResult.Placed) result).order().id();
+  }
+
+  /** An order that is not stored yet, for one unit of a product that costs 100. */
+  public static Order newOrder(String id, String sku) {
+    return new Order(
+        id,
+        TENANT,
+        "EUR",
+        List.of(new OrderLine(1, sku, 1, 100)),
+        OrderDetails.NONE,
+        Instant.EPOCH,
+        Instant.EPOCH);
   }
 
   /** Parses JSON in which single quotes stand for double quotes. */

@@ -4,20 +4,20 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import java.util.List;
-import org.justonce.order.money.CorrectionService;
-import org.justonce.order.money.PaymentResolutionService;
-import org.justonce.order.money.PaymentSplitService;
-import org.justonce.order.money.RefundOutcomeService;
-import org.justonce.order.money.RefundResult;
-import org.justonce.order.money.ResolutionResult;
-import org.justonce.order.money.UnappliedPayments;
-import org.justonce.order.plan.Correction;
-import org.justonce.order.plan.CorrectionResult;
-import org.justonce.order.value.AmountRule;
-import org.justonce.order.value.Decision;
-import org.justonce.order.value.FoundData;
-import org.justonce.order.value.PaymentShare;
-import org.justonce.order.value.ResolutionAction;
+import org.justonce.correction.Correction;
+import org.justonce.correction.CorrectionResult;
+import org.justonce.correction.CorrectionService;
+import org.justonce.correction.FoundData;
+import org.justonce.correction.PaymentResolutionService;
+import org.justonce.correction.PaymentShare;
+import org.justonce.correction.PaymentSplitService;
+import org.justonce.correction.ResolutionResult;
+import org.justonce.payment.AmountRule;
+import org.justonce.payment.Decision;
+import org.justonce.payment.ResolutionAction;
+import org.justonce.refund.RefundResult;
+import org.justonce.refund.booking.RefundOutcomeService;
+import org.justonce.refund.request.UnappliedRefundService;
 
 /** Plans and executes operators' commands in one transaction, without the approval gate. */
 @ApplicationScoped
@@ -25,7 +25,7 @@ import org.justonce.order.value.ResolutionAction;
 public class UngatedCommands {
   private PaymentResolutionService resolutions;
   private PaymentSplitService splits;
-  private UnappliedPayments unappliedPayments;
+  private UnappliedRefundService unappliedPayments;
   private RefundOutcomeService refundOutcomes;
   private CorrectionService corrections;
 
@@ -36,7 +36,7 @@ public class UngatedCommands {
   public UngatedCommands(
       PaymentResolutionService resolutions,
       PaymentSplitService splits,
-      UnappliedPayments unappliedPayments,
+      UnappliedRefundService unappliedPayments,
       RefundOutcomeService refundOutcomes,
       CorrectionService corrections) {
     this.resolutions = resolutions;
@@ -74,7 +74,7 @@ public class UngatedCommands {
   }
 
   public RefundResult refundUnapplied(String paymentId, Decision decision) {
-    return unappliedPayments.planRefund(paymentId, decision).execute();
+    return unappliedPayments.plan(paymentId, decision).execute();
   }
 
   public RefundResult resolveRefund(

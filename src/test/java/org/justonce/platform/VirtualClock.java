@@ -4,7 +4,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
@@ -49,12 +49,12 @@ public final class VirtualClock implements AutoCloseable {
   }
 
   /** Wraps a data source so that it counts the statements that are prepared. */
-  public static DataSource counting(DataSource source, AtomicInteger count) {
+  public static DataSource recording(DataSource source, List<String> statements) {
     return rewritingProxy(
         DataSource.class,
         source,
         (connection, sql) -> {
-          count.incrementAndGet();
+          statements.add(sql);
           return sql;
         });
   }

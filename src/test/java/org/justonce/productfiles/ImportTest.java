@@ -23,7 +23,7 @@ import org.justonce.catalogue.ProductQueries;
 import org.justonce.catalogue.PutProduct;
 import org.justonce.catalogue.TestedCatalogue;
 import org.justonce.order.TestedOrders;
-import org.justonce.order.value.Arrival;
+import org.justonce.payment.Arrival;
 import org.justonce.platform.OnEachDatabase;
 import org.justonce.platform.OnEachDatabase.BeforeDatabase;
 import org.justonce.platform.TestDatabase;

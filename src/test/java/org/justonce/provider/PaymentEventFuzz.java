@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import org.justonce.order.value.PaymentFact;
+import org.justonce.payment.PaymentFact;
 
 /** What providers tell by the queue and by callbacks, whatever it is. */
 class PaymentEventFuzz {

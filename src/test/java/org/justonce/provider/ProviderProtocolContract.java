@@ -19,12 +19,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.justonce.order.value.PaymentFact;
-import org.justonce.order.value.PaymentReversalFact;
-import org.justonce.order.value.RefundRequest;
-import org.justonce.order.value.RefundStatus;
 import org.justonce.outbound.OutboundRequest;
 import org.justonce.outbound.OutboundResponse;
+import org.justonce.payment.PaymentFact;
+import org.justonce.payment.reversal.PaymentReversalFact;
+import org.justonce.payment.reversal.RefundStatus;
+import org.justonce.refund.RefundRequest;
 
 /** The tests that every {@link ProviderProtocol} must pass. A subclass fakes the provider. */
 public abstract class ProviderProtocolContract {
@@ -273,7 +273,19 @@ public abstract class ProviderProtocolContract {
 
   private static RefundRequest refundRequest(String id, String paymentRef) {
     return new RefundRequest(
-        id, ORDER, PROVIDER_NAME, paymentRef, 500, "EUR", null, 0, Instant.now(), null, true, null);
+        id,
+        ORDER,
+        PROVIDER_NAME,
+        paymentRef,
+        Instant.now(),
+        500,
+        "EUR",
+        null,
+        0,
+        Instant.now(),
+        null,
+        true,
+        null);
   }
 
   private static PaymentEvent settledEvent(String paymentRef) {

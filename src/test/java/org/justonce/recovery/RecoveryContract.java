@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.justonce.order.PlaceResult;
 import org.justonce.order.TestedOrders;
-import org.justonce.order.value.OverdueOrder;
+import org.justonce.order.query.OverdueOrder;
 import org.justonce.platform.Rivals;
 import org.justonce.platform.StoredInstant;
 import org.justonce.platform.TestDatabase;

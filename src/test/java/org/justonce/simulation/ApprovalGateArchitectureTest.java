@@ -8,10 +8,11 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.justonce.order.money.UnappliedPayments;
-import org.justonce.order.value.Decision;
+import org.justonce.payment.Decision;
+import org.justonce.refund.request.UnappliedRefundService;
 
 /** Checks that operators move money only through ApprovalGate, which enforces four-eyes review. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -23,13 +24,16 @@ class ApprovalGateArchitectureTest {
       new ClassFileImporter()
           .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
           .importPackages(
-              "org.justonce.admin",
-              "org.justonce.console",
-              "org.justonce.inquiry",
-              "org.justonce.order",
-              "org.justonce.provider");
+              Stream.concat(
+                      MoneyMethods.PACKAGES.stream(),
+                      Stream.of(
+                          "org.justonce.admin",
+                          "org.justonce.console",
+                          "org.justonce.inquiry",
+                          "org.justonce.provider"))
+                  .toList());
   private final Set<String> moneyMethods =
-      MoneyMethods.findIn(productClasses, "org.justonce.order");
+      MoneyMethods.findIn(productClasses, MoneyMethods.PACKAGES.toArray(String[]::new));
 
   private List<JavaAccess<?>> operatorCodeAccesses(JavaClasses classes) {
     return classes.stream()
@@ -81,7 +85,7 @@ class ApprovalGateArchitectureTest {
             call ->
                 call.getTargetOwner()
                     .getName()
-                    .matches(".*\\.(Order|Payment|PaymentReversal|PaymentShareStore|ReceiptStore)"))
+                    .matches(".*\\.(Order|Payment|PaymentReversal|LockedReceipt|ReceiptStore)"))
         .isEmpty();
   }
 
@@ -91,9 +95,9 @@ class ApprovalGateArchitectureTest {
         .hasSize(1);
   }
 
-  record GateBypass(UnappliedPayments payments) {
+  record GateBypass(UnappliedRefundService payments) {
     void refund(String paymentId, Decision decision) {
-      payments.planRefund(paymentId, decision);
+      payments.plan(paymentId, decision);
     }
   }
 }

@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
+import org.justonce.correction.Correction;
 import org.justonce.order.OrderView;
 import org.justonce.order.TestedOrders;
-import org.justonce.order.plan.Correction;
-import org.justonce.order.receipt.Receipt;
-import org.justonce.order.value.AmountRule;
-import org.justonce.order.value.OrderFilter;
+import org.justonce.order.query.OrderFilter;
+import org.justonce.payment.AmountRule;
+import org.justonce.payment.receipt.Receipt;
 import org.justonce.security.ApiClient;
 
 /**

@@ -7,8 +7,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.justonce.order.journal.Accountant;
-import org.justonce.order.journal.JournalEntry;
+import org.justonce.accounting.journal.Accountant;
+import org.justonce.accounting.journal.JournalEntry;
 import org.justonce.provider.reconcile.TestedShop;
 
 /**
@@ -63,7 +63,7 @@ final class JournalInvariants {
   void runOnSomeNode(int step, Runnable work) {
     if (step % 5 == 0) {
       shop.runWithoutJournal(work);
-      shop.services.journalJobs.catchUp();
+      shop.services.upgradeJobs.completeJournal();
     } else {
       work.run();
     }
@@ -76,7 +76,7 @@ final class JournalInvariants {
   void upgrade() {
     state.log("the journal begins");
     shop.upgradeFromReleaseWithoutJournal();
-    shop.services.journalJobs.catchUp();
+    shop.services.upgradeJobs.completeJournal();
     accountant = new Accountant(shop);
   }
 

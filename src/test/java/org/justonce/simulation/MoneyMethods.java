@@ -36,18 +36,17 @@ final class MoneyMethods {
           "OrderStore.read",
           "PaymentStore.applied",
           "PaymentStore.find",
-          "PaymentStore.of",
+          "PaymentStore.isOurs",
           "PaymentStore.ofOrder",
-          "PaymentStore.splitInto",
           "RefundOutcomeService.mayDuplicateLostRefund",
           "RefundOutcomeService.findPending",
-          "RefundOutcomeService.paymentRecordedAt",
           "RefundService.find",
           "RefundService.list",
           "RefundService.ofOrder",
           "ReceiptLinker.findUnlinked",
           // These change no amount and no payment state.
           "JournalCatchUp",
+          "UpgradeJobs",
           "JournalJobs",
           "JournalPosting",
           "MetadataBackfill",
@@ -72,7 +71,9 @@ final class MoneyMethods {
   static final Set<String> BEHIND_SERVICES =
       Set.of(
           "Allocations",
-          "Claims",
+          "UnconfirmedPayments",
+          "ReceiptStore",
+          "RefundStore",
           "OrderHistory",
           "OrderStore",
           "PaymentReversalStore",
@@ -84,6 +85,12 @@ final class MoneyMethods {
   private static final List<String> BEAN_ANNOTATIONS =
       List.of("Stateless", "Singleton", "ApplicationScoped", "RequestScoped", "NodeSingleton");
 
+  /** The packages that hold the money code. */
+  static final List<String> PACKAGES =
+      Stream.of("payment", "accounting", "order", "refund", "correction", "upgrade")
+          .map("org.justonce."::concat)
+          .toList();
+
   private MoneyMethods() {}
 
   /** Lists the money-moving methods in and below these packages, as {@code Class.method}. */
@@ -92,6 +99,7 @@ final class MoneyMethods {
         .filter(type -> isServicePackage(type.getPackageName(), packages) && isService(type))
         .flatMap(type -> type.getMethods().stream())
         .filter(method -> method.getModifiers().contains(JavaModifier.PUBLIC))
+        .filter(method -> !isGeneratedForRecord(method))
         .filter(method -> !NOT_MOVING_MONEY.contains(method.getOwner().getSimpleName()))
         .map(MoneyMethods::nameOf)
         .filter(name -> !NOT_MOVING_MONEY.contains(name))
@@ -102,6 +110,11 @@ final class MoneyMethods {
   private static boolean isServicePackage(String name, String... packages) {
     return !name.endsWith(".api")
         && Stream.of(packages).anyMatch(parent -> (name + ".").startsWith(parent + "."));
+  }
+
+  private static boolean isGeneratedForRecord(JavaMethod method) {
+    return method.getOwner().isRecord()
+        && (method.getRawParameterTypes().isEmpty() || method.getName().equals("equals"));
   }
 
   static String nameOf(JavaMethod method) {

@@ -12,13 +12,13 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.justonce.application.TenantScope;
 import org.justonce.order.TestedOrders;
-import org.justonce.order.money.RefundResult;
-import org.justonce.order.value.Arrival;
-import org.justonce.order.value.ExtendOrder;
-import org.justonce.order.value.PaymentFact;
+import org.justonce.order.command.ExtendOrder;
+import org.justonce.payment.Arrival;
+import org.justonce.payment.PaymentFact;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredInstant;
 import org.justonce.provider.generic.GenericAccount;
+import org.justonce.refund.RefundResult;
 import org.justonce.simulation.KnownFacts.PaymentLink;
 import org.justonce.stripe.StripeApi.Response;
 

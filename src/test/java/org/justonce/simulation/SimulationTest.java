@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -121,7 +122,9 @@ class SimulationTest {
   }
 
   private static Set<String> moneyMethods() {
-    String[] packages = {"org.justonce.order", "org.justonce.admin.approval"};
+    String[] packages =
+        Stream.concat(MoneyMethods.PACKAGES.stream(), Stream.of("org.justonce.admin.approval"))
+            .toArray(String[]::new);
     return MoneyMethods.findIn(
         new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)

@@ -13,17 +13,17 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import org.justonce.accounting.ownership.TenantTable;
 import org.justonce.admin.approval.DualControl;
 import org.justonce.application.TenantScope;
 import org.justonce.application.json.RequestDocument;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.order.api.OfOrder;
-import org.justonce.order.api.RefundResource;
-import org.justonce.order.money.RefundService;
-import org.justonce.order.ownership.TenantTable;
-import org.justonce.order.value.RefundOrder;
-import org.justonce.order.value.RefundView;
 import org.justonce.platform.KeyHeader;
+import org.justonce.refund.RefundOrder;
+import org.justonce.refund.RefundView;
+import org.justonce.refund.api.RefundResource;
+import org.justonce.refund.request.RefundService;
 import org.justonce.security.Roles;
 
 /** Lets operators request and list the refunds of an order. */

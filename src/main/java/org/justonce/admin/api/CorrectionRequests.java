@@ -6,10 +6,10 @@ import jakarta.ws.rs.core.Response;
 import org.justonce.admin.Reason;
 import org.justonce.admin.approval.DualControl;
 import org.justonce.application.json.RequestDocument;
+import org.justonce.correction.Correction;
+import org.justonce.correction.CorrectionResult;
 import org.justonce.order.api.Refusals;
-import org.justonce.order.plan.Correction;
-import org.justonce.order.plan.CorrectionResult;
-import org.justonce.order.value.Decision;
+import org.justonce.payment.Decision;
 import org.justonce.security.CurrentCaller;
 
 /** Submits a correction with the request's {@code reason}, and builds the response. */

@@ -6,8 +6,8 @@ import org.justonce.application.TenantScope;
 import org.justonce.application.json.Nfc;
 import org.justonce.application.paging.ListCursor;
 import org.justonce.application.paging.QueryParameter;
-import org.justonce.order.value.OrderFilter;
-import org.justonce.order.value.OrderStatus;
+import org.justonce.order.OrderStatus;
+import org.justonce.order.query.OrderFilter;
 import org.justonce.platform.PageLimit;
 
 /** The query parameters of the list of orders. */

@@ -5,7 +5,7 @@ import java.lang.annotation.Inherited;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
-import org.justonce.order.ownership.TenantTable;
+import org.justonce.accounting.ownership.TenantTable;
 
 /**
  * Declares which kind of row the {@code id} path parameter of a resource refers to, so that {@code

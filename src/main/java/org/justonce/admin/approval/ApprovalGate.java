@@ -7,20 +7,21 @@ import java.util.Optional;
 import java.util.Set;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.admin.AuditLog;
+import org.justonce.application.Refusal;
+import org.justonce.correction.CorrectionResult;
+import org.justonce.correction.ResolutionResult;
 import org.justonce.order.ChangeResult;
+import org.justonce.order.OrderProblem;
 import org.justonce.order.PaymentResult;
-import org.justonce.order.money.RefundResult;
-import org.justonce.order.money.ResolutionResult;
-import org.justonce.order.plan.CorrectionResult;
 import org.justonce.order.plan.MoneyAtRisk;
 import org.justonce.order.plan.Plan;
 import org.justonce.order.query.OrderQueries;
 import org.justonce.order.query.PaymentQueries;
-import org.justonce.order.value.OrderProblem;
-import org.justonce.order.value.Refusal;
+import org.justonce.payment.PaymentProblem;
 import org.justonce.platform.Database;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.ProblemType;
+import org.justonce.refund.RefundResult;
 import org.justonce.security.ApiClient;
 import org.justonce.security.ApprovalThresholds;
 import org.justonce.security.AuditAction;
@@ -183,7 +184,7 @@ class ApprovalGate {
             .map(Refusal::problem)
             .filter(
                 Set.<ProblemType>of(
-                        OrderProblem.PAYMENT_STATE_CONFLICT, OrderProblem.REFUND_TOO_HIGH)
+                        PaymentProblem.PAYMENT_STATE_CONFLICT, OrderProblem.REFUND_TOO_HIGH)
                     ::contains)
             .isPresent();
     Optional<String> reason = mayPass ? Optional.empty() : approval.whyOutdated(plan, isStrict);

@@ -1,6 +1,5 @@
 package org.justonce.admin.approval;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.HashMap;
@@ -8,6 +7,7 @@ import java.util.Map;
 import org.justonce.order.plan.MoneyAtRisk;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
+import org.justonce.platform.NodeSingleton;
 import org.justonce.security.ApiClient;
 
 /**
@@ -16,20 +16,13 @@ import org.justonce.security.ApiClient;
  *
  * <p>Transaction: the caller's.
  */
-@ApplicationScoped
-class DailyLimitStore {
+@NodeSingleton
+record DailyLimitStore(Database database) {
 
   private static final Duration DAY = Duration.ofDays(1);
 
-  private Database database;
-
-  /** For the container. */
-  DailyLimitStore() {}
-
   @Inject
-  DailyLimitStore(Database database) {
-    this.database = database;
-  }
+  DailyLimitStore {}
 
   /** Returns the person's total, and blocks their other commands until the transaction ends. */
   long lockAndSum(ApiClient caller, String currency) {

@@ -3,27 +3,29 @@ package org.justonce.admin.approval;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
+import org.justonce.accounting.ownership.TenantTable;
 import org.justonce.admin.MarkOrderPaid;
 import org.justonce.admin.ResolvePayment;
+import org.justonce.application.Refusal;
+import org.justonce.correction.Correction;
+import org.justonce.correction.CorrectionResult;
+import org.justonce.correction.ResolutionResult;
 import org.justonce.inquiry.Ownership;
 import org.justonce.order.CaptureService;
 import org.justonce.order.ChangeResult;
+import org.justonce.order.OrderProblem;
 import org.justonce.order.OrderService;
 import org.justonce.order.PaymentResult;
-import org.justonce.order.money.RefundOutcomeService;
-import org.justonce.order.money.RefundResult;
-import org.justonce.order.money.RefundService;
-import org.justonce.order.money.ResolutionResult;
-import org.justonce.order.ownership.TenantTable;
-import org.justonce.order.plan.Correction;
-import org.justonce.order.plan.CorrectionResult;
+import org.justonce.order.command.CapturePayment;
 import org.justonce.order.query.PaymentQueries;
-import org.justonce.order.value.CapturePayment;
-import org.justonce.order.value.Decision;
-import org.justonce.order.value.RefundOrder;
-import org.justonce.order.value.Refusal;
+import org.justonce.payment.Decision;
+import org.justonce.payment.PaymentProblem;
 import org.justonce.provider.PaymentProviders;
 import org.justonce.provider.reconcile.OnDemandLookups;
+import org.justonce.refund.RefundOrder;
+import org.justonce.refund.RefundResult;
+import org.justonce.refund.booking.RefundOutcomeService;
+import org.justonce.refund.request.RefundService;
 import org.justonce.security.CurrentCaller;
 
 /**
@@ -92,7 +94,7 @@ public class DualControl {
   public ResultOrApproval<ResolutionResult> resolve(String paymentId, ResolvePayment command) {
     for (String order : command.orderIds()) {
       if (checkOrder(order).isPresent()) {
-        return ResultOrApproval.done(new ResolutionResult.Refused(Refusal.orderNotFound(order)));
+        return ResultOrApproval.done(new ResolutionResult.Refused(OrderProblem.notFound(order)));
       }
     }
     if (command.found() != null) { // The operator has entered an unreadable payment's data.
@@ -126,19 +128,19 @@ public class DualControl {
             .filter(
                 receipt ->
                     receipt.parts().stream().anyMatch(part -> checkPayment(part.id()).isPresent()))
-            .map(shared -> Refusal.reversalNotFound(id));
+            .map(shared -> PaymentProblem.reversalNotFound(id));
   }
 
   private Optional<Refusal> checkOrder(String id) {
     return tenantOwnership.owns(CurrentCaller.scope(), TenantTable.CUSTOMER_ORDER, id)
         ? Optional.empty()
-        : Optional.of(Refusal.orderNotFound(id));
+        : Optional.of(OrderProblem.notFound(id));
   }
 
   private Optional<Refusal> checkPayment(String id) {
     return tenantOwnership.owns(CurrentCaller.scope(), TenantTable.PAYMENT, id)
         ? Optional.empty()
-        : Optional.of(Refusal.paymentNotFound(id));
+        : Optional.of(PaymentProblem.notFound(id));
   }
 
   /**

@@ -1,10 +1,10 @@
 package org.justonce.admin.approval;
 
-import org.justonce.order.money.Refund;
 import org.justonce.order.plan.MoneyAtRisk;
-import org.justonce.order.receipt.LegacyLinks;
-import org.justonce.order.value.Decision;
+import org.justonce.payment.Decision;
+import org.justonce.payment.receipt.LegacyLinks;
 import org.justonce.platform.Database;
+import org.justonce.refund.Refund;
 
 /** Sums what operators have decided before, so that small steps cannot evade the threshold. */
 record EarlierDecisions(Database database) {
@@ -67,13 +67,17 @@ record EarlierDecisions(Database database) {
           .max()
           .orElse(0);
     }
-    String join = LegacyLinks.joins("p", "r");
     return risk.orderId() == null
-        ? sum(REFUNDS_OF_UNAPPLIED.formatted(join, "id"), risk.paymentId(), targetId)
+        ? refundsOfUnapplied("id", risk.paymentId(), targetId)
         : sum(REFUNDS_OF_ORDER, risk.orderId(), targetId)
-            + sum(
-                REFUNDS_OF_UNAPPLIED.formatted(join, "claimed_order_id"), risk.orderId(), targetId)
+            + refundsOfUnapplied("claimed_order_id", risk.orderId(), targetId)
             + sum(OPERATOR_RESOLVED_PAYMENTS, risk.orderId());
+  }
+
+  private long refundsOfUnapplied(String column, String value, String targetId) {
+    return LegacyLinks.joins("p", "r").stream()
+        .mapToLong(join -> sum(REFUNDS_OF_UNAPPLIED.formatted(join, column), value, targetId))
+        .sum();
   }
 
   private long sum(String query, Object... values) {

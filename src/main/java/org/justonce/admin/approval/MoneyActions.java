@@ -1,6 +1,5 @@
 package org.justonce.admin.approval;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonValue;
 import java.util.Objects;
@@ -8,66 +7,46 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.justonce.admin.MarkOrderPaid;
 import org.justonce.admin.ResolvePayment;
+import org.justonce.application.Refusal;
 import org.justonce.application.TenantScope;
 import org.justonce.application.json.RequestDocument;
+import org.justonce.correction.Correction;
+import org.justonce.correction.CorrectionResult;
+import org.justonce.correction.CorrectionService;
+import org.justonce.correction.PaymentResolutionService;
+import org.justonce.correction.PaymentSplitService;
+import org.justonce.correction.ResolutionResult;
 import org.justonce.order.CaptureService;
 import org.justonce.order.ChangeResult;
+import org.justonce.order.OrderProblem;
 import org.justonce.order.OrderService;
 import org.justonce.order.PaymentResult;
-import org.justonce.order.money.CorrectionService;
-import org.justonce.order.money.PaymentResolutionService;
-import org.justonce.order.money.PaymentSplitService;
-import org.justonce.order.money.RefundOutcomeService;
-import org.justonce.order.money.RefundResult;
-import org.justonce.order.money.RefundService;
-import org.justonce.order.money.ResolutionResult;
-import org.justonce.order.money.UnappliedPayments;
-import org.justonce.order.plan.Correction;
-import org.justonce.order.plan.CorrectionResult;
+import org.justonce.order.command.CapturePayment;
 import org.justonce.order.plan.Plan;
-import org.justonce.order.value.Arrival;
-import org.justonce.order.value.CapturePayment;
-import org.justonce.order.value.Decision;
-import org.justonce.order.value.OrderProblem;
-import org.justonce.order.value.RefundOrder;
-import org.justonce.order.value.Refusal;
-import org.justonce.order.value.ResolutionAction;
+import org.justonce.payment.Arrival;
+import org.justonce.payment.Decision;
+import org.justonce.payment.ResolutionAction;
+import org.justonce.platform.NodeSingleton;
+import org.justonce.refund.RefundOrder;
+import org.justonce.refund.RefundResult;
+import org.justonce.refund.booking.RefundOutcomeService;
+import org.justonce.refund.request.RefundService;
+import org.justonce.refund.request.UnappliedRefundService;
 
 /** Builds the {@link MoneyAction} of each operator command, for {@link ApprovalGate} to execute. */
-@ApplicationScoped
-class MoneyActions {
-
-  private CorrectionService corrections;
-  private OrderService orders;
-  private CaptureService captures;
-  private RefundService refunds;
-  private RefundOutcomeService refundOutcomes;
-  private UnappliedPayments unappliedPayments;
-  private PaymentResolutionService resolutions;
-  private PaymentSplitService splits;
-
-  /** For the container. */
-  MoneyActions() {}
+@NodeSingleton
+record MoneyActions(
+    CorrectionService corrections,
+    OrderService orders,
+    CaptureService captures,
+    RefundService refunds,
+    RefundOutcomeService refundOutcomes,
+    UnappliedRefundService unappliedRefunds,
+    PaymentResolutionService resolutions,
+    PaymentSplitService splits) {
 
   @Inject
-  MoneyActions(
-      CorrectionService corrections,
-      OrderService orders,
-      CaptureService captures,
-      RefundService refunds,
-      RefundOutcomeService refundOutcomes,
-      UnappliedPayments unappliedPayments,
-      PaymentResolutionService resolutions,
-      PaymentSplitService splits) {
-    this.corrections = corrections;
-    this.orders = orders;
-    this.captures = captures;
-    this.refunds = refunds;
-    this.refundOutcomes = refundOutcomes;
-    this.unappliedPayments = unappliedPayments;
-    this.resolutions = resolutions;
-    this.splits = splits;
-  }
+  MoneyActions {}
 
   /** Rebuilds the action of a stored request, attributed to the requester. */
   MoneyAction<?> actionOf(Approval approval) {
@@ -125,7 +104,7 @@ class MoneyActions {
             JsonValue.EMPTY_JSON_OBJECT,
             decision.note()),
         decision.operator(),
-        () -> unappliedPayments.planRefund(paymentId, decision));
+        () -> unappliedRefunds.plan(paymentId, decision));
   }
 
   MoneyAction<ResolutionResult> forResolution(String paymentId, ResolvePayment command) {

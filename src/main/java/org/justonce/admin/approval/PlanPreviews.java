@@ -13,11 +13,11 @@ import org.justonce.order.plan.MoneyAtRisk;
 import org.justonce.order.plan.OrderEffect;
 import org.justonce.order.query.OrderQueries;
 import org.justonce.order.query.PaymentQueries;
-import org.justonce.order.receipt.Claim;
-import org.justonce.order.receipt.OrderBalance;
-import org.justonce.order.receipt.Receipt;
-import org.justonce.order.receipt.ReceiptPart;
-import org.justonce.order.value.PaymentReversalFact.State;
+import org.justonce.payment.PaymentConfirmation;
+import org.justonce.payment.receipt.OrderBalance;
+import org.justonce.payment.receipt.Receipt;
+import org.justonce.payment.receipt.ReceiptPart;
+import org.justonce.payment.reversal.PaymentReversalFact.State;
 import org.justonce.security.CurrentCaller;
 
 /** Describes a plan for the current operator. Transaction: the one that holds the plan's locks. */
@@ -89,7 +89,10 @@ record PlanPreviews(OrderQueries orders, PaymentQueries payments) {
   /** The money behind parts that are one payment, less what orders are credited with for them. */
   private static long unappliedMinor(List<ReceiptPart> parts) {
     Comparator<ReceiptPart> reportsFirst =
-        Comparator.comparing(part -> part.claim() == Claim.OPEN || part.claim() == Claim.HELD);
+        Comparator.comparing(
+            part ->
+                part.confirmation() == PaymentConfirmation.OPEN
+                    || part.confirmation() == PaymentConfirmation.HELD);
     return parts.stream().min(reportsFirst).map(ReceiptPart::amountMinor).orElse(0L)
         - parts.stream()
             .filter(part -> part.orderId() != null)

@@ -18,14 +18,14 @@ import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.PageUrls;
 import org.justonce.console.page.ReasonForm;
 import org.justonce.order.OrderView;
-import org.justonce.order.money.Refund;
-import org.justonce.order.money.RefundService;
 import org.justonce.order.plan.OrderEffect;
 import org.justonce.order.query.OrderQueries;
 import org.justonce.order.query.PaymentQueries;
-import org.justonce.order.receipt.Receipt;
-import org.justonce.order.value.RefundView;
+import org.justonce.payment.receipt.Receipt;
 import org.justonce.platform.ProblemException;
+import org.justonce.refund.Refund;
+import org.justonce.refund.RefundView;
+import org.justonce.refund.request.RefundService;
 import org.justonce.security.CurrentCaller;
 
 /**

@@ -8,10 +8,10 @@ import org.justonce.application.TenantScope;
 import org.justonce.application.paging.Paging;
 import org.justonce.application.paging.Sort;
 import org.justonce.application.paging.TimeRange;
-import org.justonce.order.PaymentView;
 import org.justonce.order.query.OrderList;
-import org.justonce.order.value.AmountRule;
-import org.justonce.order.value.ProviderTenants;
+import org.justonce.payment.AmountRule;
+import org.justonce.payment.PaymentView;
+import org.justonce.payment.ProviderTenants;
 import org.justonce.platform.StoredText;
 
 /** Suggests orders to which an unapplied payment (money that pays no order) can be applied. */

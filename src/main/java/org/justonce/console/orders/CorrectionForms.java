@@ -14,10 +14,10 @@ import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.FormFields;
 import org.justonce.console.page.OrderNames;
 import org.justonce.console.page.PageUrls;
-import org.justonce.order.plan.Correction;
-import org.justonce.order.plan.CorrectionResult;
-import org.justonce.order.receipt.ReceiptPart;
-import org.justonce.order.value.Decision;
+import org.justonce.correction.Correction;
+import org.justonce.correction.CorrectionResult;
+import org.justonce.payment.Decision;
+import org.justonce.payment.receipt.ReceiptPart;
 import org.justonce.platform.Identifiers;
 
 /** The forms of the payment and order pages that correct the books. None of them sends money. */

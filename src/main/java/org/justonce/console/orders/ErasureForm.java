@@ -5,8 +5,8 @@ import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.PageUrls;
-import org.justonce.order.MetadataErasure;
-import org.justonce.order.Payment;
+import org.justonce.order.erasure.MetadataErasure;
+import org.justonce.payment.Payment;
 import org.justonce.security.AuditAction;
 import org.justonce.security.AuditTrail;
 

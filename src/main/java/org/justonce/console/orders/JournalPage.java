@@ -6,17 +6,17 @@ import jakarta.inject.Named;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.util.Optional;
+import org.justonce.accounting.journal.EntryKind;
+import org.justonce.accounting.journal.JournalEntry;
+import org.justonce.accounting.journal.JournalQueries;
+import org.justonce.accounting.journal.JournalRange;
+import org.justonce.accounting.journal.JournalSelection;
 import org.justonce.admin.JournalExport;
 import org.justonce.application.BusinessTime;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.Labels;
 import org.justonce.console.page.PageParameters;
 import org.justonce.console.page.PagedList;
-import org.justonce.order.journal.EntryKind;
-import org.justonce.order.journal.JournalEntry;
-import org.justonce.order.journal.JournalQueries;
-import org.justonce.order.journal.JournalRange;
-import org.justonce.order.journal.JournalSelection;
 import org.justonce.spreadsheet.TableFormat;
 
 /** The console's list of journal entries. */

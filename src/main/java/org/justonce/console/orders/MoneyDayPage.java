@@ -7,6 +7,9 @@ import java.io.IOException;
 import java.time.LocalDate;
 import java.util.Objects;
 import java.util.Optional;
+import org.justonce.accounting.report.MoneyMovement;
+import org.justonce.accounting.report.ReconciliationReport;
+import org.justonce.accounting.report.ReportPeriod;
 import org.justonce.admin.ReconciliationExport;
 import org.justonce.application.BusinessTime;
 import org.justonce.application.paging.ListCursor;
@@ -14,9 +17,6 @@ import org.justonce.application.paging.QueryParameter;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.PageParameters;
 import org.justonce.console.page.PagedList;
-import org.justonce.order.report.MoneyMovement;
-import org.justonce.order.report.ReconciliationReport;
-import org.justonce.order.report.ReportPeriod;
 import org.justonce.spreadsheet.TableFormat;
 
 /** The console's list of the payments, refunds and disputes of one day. */

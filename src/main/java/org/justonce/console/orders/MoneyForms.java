@@ -13,9 +13,9 @@ import org.justonce.admin.approval.Confirmation;
 import org.justonce.admin.approval.DualControl;
 import org.justonce.admin.approval.PlanPreview;
 import org.justonce.admin.approval.ResultOrApproval;
+import org.justonce.application.Refusal;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.FormFields;
-import org.justonce.order.value.Refusal;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
 

@@ -15,15 +15,15 @@ import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.FormFields;
 import org.justonce.console.page.ReasonForm;
 import org.justonce.order.HistoryView;
+import org.justonce.order.OrderStatus;
 import org.justonce.order.OrderView;
 import org.justonce.order.PaymentResult;
-import org.justonce.order.PaymentView;
 import org.justonce.order.api.HistoryPageRequest;
 import org.justonce.order.query.OrderQueries;
 import org.justonce.order.query.PaymentQueries;
-import org.justonce.order.value.AmountRule;
-import org.justonce.order.value.OrderProblem;
-import org.justonce.order.value.OrderStatus;
+import org.justonce.payment.AmountRule;
+import org.justonce.payment.PaymentProblem;
+import org.justonce.payment.PaymentView;
 import org.justonce.platform.ProblemException;
 
 /** The console page of an order, with its payments, its history and a form to mark it as paid. */
@@ -170,7 +170,7 @@ public class OrderPage extends ReasonForm {
               .read(document -> MarkOrderPaid.read(document, id, ConsolePage.operatorName()));
       return moneyForms.submitOrThrow(commands -> commands.markPaid(command), this::showResult);
     } catch (ProblemException e) {
-      if (e.problem().type() != OrderProblem.AMOUNT_MISMATCH) {
+      if (e.problem().type() != PaymentProblem.AMOUNT_MISMATCH) {
         return MoneyForms.showRejection(e, LABELS);
       }
       ConsolePage.showErrorHere(

@@ -14,10 +14,10 @@ import org.justonce.catalogue.Product;
 import org.justonce.catalogue.ProductQueries;
 import org.justonce.console.page.Amounts;
 import org.justonce.order.OrderView;
+import org.justonce.order.command.Adjustment;
 import org.justonce.order.query.OrderList;
-import org.justonce.order.receipt.OrderBalance;
 import org.justonce.order.search.MetadataIndex;
-import org.justonce.order.value.Adjustment;
+import org.justonce.payment.receipt.OrderBalance;
 
 /** The section of the order page with items, totals, metadata and related orders. */
 @Named("summary")

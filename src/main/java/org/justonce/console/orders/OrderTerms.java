@@ -13,11 +13,11 @@ import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.FormFields;
 import org.justonce.console.page.PageUrls;
 import org.justonce.order.ChangeResult;
-import org.justonce.order.authorization.AuthorizationView;
-import org.justonce.order.value.AuthorizationStatus;
-import org.justonce.order.value.CapturePayment;
-import org.justonce.order.value.Deadlines;
-import org.justonce.order.value.Decision;
+import org.justonce.order.Deadlines;
+import org.justonce.order.command.CapturePayment;
+import org.justonce.payment.Decision;
+import org.justonce.payment.hold.AuthorizationStatus;
+import org.justonce.payment.hold.AuthorizationView;
 import org.justonce.platform.StoredInstant;
 
 /** The order page's section for expiry, card authorization, capture and cancellation. */

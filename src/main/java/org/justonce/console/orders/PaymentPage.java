@@ -18,19 +18,19 @@ import org.justonce.console.page.Labels;
 import org.justonce.console.page.PageUrls;
 import org.justonce.console.page.ReasonForm;
 import org.justonce.console.page.Times;
+import org.justonce.correction.PaymentShare;
+import org.justonce.correction.ResolutionResult;
 import org.justonce.order.OrderView;
-import org.justonce.order.Payment;
-import org.justonce.order.PaymentView;
-import org.justonce.order.money.ResolutionResult;
 import org.justonce.order.query.OrderList;
 import org.justonce.order.query.OrderQueries;
 import org.justonce.order.query.PaymentQueries;
-import org.justonce.order.receipt.Claim;
-import org.justonce.order.receipt.ReceiptPart;
-import org.justonce.order.value.AmountRule;
-import org.justonce.order.value.Decision;
-import org.justonce.order.value.PaymentShare;
-import org.justonce.order.value.ResolutionAction;
+import org.justonce.payment.AmountRule;
+import org.justonce.payment.Decision;
+import org.justonce.payment.Payment;
+import org.justonce.payment.PaymentConfirmation;
+import org.justonce.payment.PaymentView;
+import org.justonce.payment.ResolutionAction;
+import org.justonce.payment.receipt.ReceiptPart;
 import org.justonce.platform.StoredText;
 import org.justonce.provider.ProviderEventStore;
 import org.justonce.security.CurrentCaller;
@@ -61,13 +61,13 @@ public class PaymentPage extends ReasonForm {
     receipt = isReadable() ? receipts.ofPayment(id).orElse(null) : null;
     if (isUnapplied() && getPart() != null && !isOfOtherApplication()) {
       reversedMinor = receipt.whole().reversedMinor(getPart());
-      possibleDuplicateOf = getPart().claim() == null ? findUnconfirmedClaim() : null;
+      possibleDuplicateOf = getPart().confirmation() == null ? findUnconfirmedPayment() : null;
       candidates = candidateFinder.findFor(payment, ConsolePage.request().getParameter("for"));
     }
   }
 
   /** Searches the payment's own receipt, and then its order's payments of the same amount. */
-  private ReceiptPart findUnconfirmedClaim() {
+  private ReceiptPart findUnconfirmedPayment() {
     Stream<ReceiptPart> ofNamedOrder =
         Stream.ofNullable(payment.claimedOrderId())
             .flatMap(order -> orders.find(CurrentCaller.scope(), order).stream())
@@ -76,7 +76,7 @@ public class PaymentPage extends ReasonForm {
             .map(OrderView.AppliedPayment::id)
             .flatMap(other -> payments.receiptOf(other).flatMap(its -> its.part(other)).stream());
     return Stream.concat(getParts().stream(), ofNamedOrder)
-        .filter(part -> part.claim() == Claim.OPEN)
+        .filter(part -> part.confirmation() == PaymentConfirmation.OPEN)
         .findFirst()
         .orElse(null);
   }

@@ -6,9 +6,9 @@ import jakarta.inject.Named;
 import java.util.Map;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.PageUrls;
-import org.justonce.order.money.RefundResult;
-import org.justonce.order.value.Decision;
+import org.justonce.payment.Decision;
 import org.justonce.provider.PaymentProviders;
+import org.justonce.refund.RefundResult;
 
 /** The console form that asks the provider to refund an unapplied payment, which pays no order. */
 @Named("paymentRefund")

@@ -13,9 +13,9 @@ import org.justonce.console.page.Amounts;
 import org.justonce.console.page.Labels;
 import org.justonce.console.page.ListPage;
 import org.justonce.console.page.PageParameters;
-import org.justonce.order.Payment;
-import org.justonce.order.PaymentView;
 import org.justonce.order.query.PaymentList;
+import org.justonce.payment.Payment;
+import org.justonce.payment.PaymentView;
 import org.justonce.security.CurrentCaller;
 
 /** The console's list of payments. An unapplied payment is money that pays no order. */

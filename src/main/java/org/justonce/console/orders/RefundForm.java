@@ -16,14 +16,14 @@ import org.justonce.console.page.PageParameters;
 import org.justonce.console.page.PageUrls;
 import org.justonce.console.page.ReasonForm;
 import org.justonce.order.OrderView;
-import org.justonce.order.money.Refund;
-import org.justonce.order.money.RefundResult;
-import org.justonce.order.money.RefundService;
+import org.justonce.order.command.PlaceOrder;
 import org.justonce.order.query.OrderQueries;
-import org.justonce.order.value.PlaceOrder;
-import org.justonce.order.value.RefundOrder;
-import org.justonce.order.value.RefundView;
 import org.justonce.platform.ProblemException;
+import org.justonce.refund.Refund;
+import org.justonce.refund.RefundOrder;
+import org.justonce.refund.RefundResult;
+import org.justonce.refund.RefundView;
+import org.justonce.refund.request.RefundService;
 
 /** The section of the order page that lists refunds and requests a new one. */
 @Named("refundForm")

@@ -12,7 +12,7 @@ import org.justonce.console.page.Labels;
 import org.justonce.console.page.ListPage;
 import org.justonce.console.page.PageParameters;
 import org.justonce.inquiry.RefundList;
-import org.justonce.order.value.RefundStatus;
+import org.justonce.payment.reversal.RefundStatus;
 
 /** The console's list of refunds: oldest first for pending refunds, otherwise newest first. */
 @Named("refundList")

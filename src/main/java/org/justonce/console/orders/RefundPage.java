@@ -6,14 +6,14 @@ import jakarta.inject.Named;
 import java.util.Optional;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.ReasonForm;
-import org.justonce.order.money.Refund;
-import org.justonce.order.money.RefundResult;
-import org.justonce.order.money.RefundService;
-import org.justonce.order.value.Decision;
-import org.justonce.order.value.OrderProblem;
-import org.justonce.order.value.RefundView;
+import org.justonce.order.OrderProblem;
+import org.justonce.payment.Decision;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredText;
+import org.justonce.refund.Refund;
+import org.justonce.refund.RefundResult;
+import org.justonce.refund.RefundView;
+import org.justonce.refund.request.RefundService;
 
 /** The console page of a refund, on which an operator can mark it as succeeded or failed. */
 @Named("refunds")

@@ -11,10 +11,10 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.FormFields;
+import org.justonce.correction.PaymentShare;
 import org.justonce.order.query.OrderList;
-import org.justonce.order.value.AmountRule;
-import org.justonce.order.value.PaymentShare;
-import org.justonce.order.value.ResolutionAction;
+import org.justonce.payment.AmountRule;
+import org.justonce.payment.ResolutionAction;
 import org.justonce.platform.StoredText;
 
 /** The console form that splits a payment that pays no order into shares, one per order. */

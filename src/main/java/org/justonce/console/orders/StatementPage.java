@@ -8,18 +8,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.justonce.accounting.journal.JournalQueries;
+import org.justonce.accounting.journal.JournalRange;
+import org.justonce.accounting.journal.JournalSelection;
+import org.justonce.accounting.journal.Statement;
+import org.justonce.accounting.journal.StatementFigure;
+import org.justonce.accounting.report.ReportPeriod;
 import org.justonce.application.BusinessTime;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.Chart;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.PageParameters;
 import org.justonce.console.page.PageUrls;
-import org.justonce.order.journal.JournalQueries;
-import org.justonce.order.journal.JournalRange;
-import org.justonce.order.journal.JournalSelection;
-import org.justonce.order.journal.Statement;
-import org.justonce.order.journal.StatementFigure;
-import org.justonce.order.report.ReportPeriod;
 
 /** The console's statement of a period: the journal's sums by currency and provider. */
 @Named("statement")

@@ -14,7 +14,7 @@ import org.justonce.console.page.Amounts;
 import org.justonce.console.page.Labels;
 import org.justonce.order.AttemptOutcome;
 import org.justonce.order.HistoryView;
-import org.justonce.order.value.Door;
+import org.justonce.payment.Door;
 
 /** Formats the entries of an order's history for the console. */
 public final class Timeline {

@@ -12,7 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import org.justonce.application.json.RequestDocument;
-import org.justonce.order.value.AmountRule;
+import org.justonce.payment.AmountRule;
 import org.justonce.platform.FieldError;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import org.justonce.order.receipt.OrderBalance;
+import org.justonce.payment.receipt.OrderBalance;
 import org.justonce.platform.Identifiers;
 
 /** Turns the codes of states, actions and problems into display labels. */

@@ -19,9 +19,9 @@ import org.justonce.catalogue.StockMovement;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.FormFields;
 import org.justonce.console.page.ReasonForm;
-import org.justonce.order.money.RefundService;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
+import org.justonce.refund.request.RefundService;
 
 /** The console page that edits a product, adjusts its stock, or withdraws it from sale. */
 @Named("product")

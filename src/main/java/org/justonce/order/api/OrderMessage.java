@@ -2,9 +2,9 @@ package org.justonce.order.api;
 
 import java.util.List;
 import org.justonce.application.json.RequestDocument;
-import org.justonce.order.value.CapturePayment;
-import org.justonce.order.value.ExtendOrder;
-import org.justonce.order.value.PlaceOrder;
+import org.justonce.order.command.CapturePayment;
+import org.justonce.order.command.ExtendOrder;
+import org.justonce.order.command.PlaceOrder;
 import org.justonce.platform.CallerTenant;
 import org.justonce.platform.StoredText;
 

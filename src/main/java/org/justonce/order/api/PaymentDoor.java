@@ -4,7 +4,7 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
-import org.justonce.order.value.Door;
+import org.justonce.payment.Door;
 
 /**
  * Says of a resource method that it takes payment facts for the order that is the {@code id} of its

@@ -1,7 +1,9 @@
 package org.justonce.order.api;
 
 import jakarta.ws.rs.core.Response;
-import org.justonce.order.value.Refusal;
+import org.justonce.application.Refusal;
+import org.justonce.order.OrderProblem;
+import org.justonce.payment.PaymentProblem;
 import org.justonce.platform.Problem;
 
 /** How a refusal is answered: its problem, nothing more. */
@@ -16,11 +18,11 @@ public final class Refusals {
 
   /** 404: the caller knows an order that is not there for it. */
   public static Response orderNotFound(String id) {
-    return toResponse(Refusal.orderNotFound(id));
+    return toResponse(OrderProblem.notFound(id));
   }
 
   /** 404: the caller knows a payment that is not there. */
   public static Response paymentNotFound(String id) {
-    return toResponse(Refusal.paymentNotFound(id));
+    return toResponse(PaymentProblem.notFound(id));
   }
 }

@@ -1,2 +1,2 @@
-/** The REST resources and the JMS listener for orders, payments and refunds. */
+/** The REST resources and the JMS listener for orders and their payments. */
 package org.justonce.order.api;

@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.justonce.payment.PaymentStore;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.SqlQuery;
@@ -103,8 +104,7 @@ public final class ProviderEventErasure {
       StoredPayment payment = payment(id);
       references.add(payment.reference());
       if (payment.event() != null && !payment.isUnresolvedAndUnreadable()) {
-        database.execute(
-            "UPDATE payment SET raw_event = ? WHERE id = ?", redacted(payment.event()), id);
+        PaymentStore.replaceEvent(database, id, redacted(payment.event()));
       }
     }
     references.removeIf(reference -> reference.text() == null);

@@ -1,2 +1,2 @@
-/** Removes personal data from stored provider events. */
+/** Removes personal data from an order's metadata, and from stored provider events. */
 package org.justonce.order.erasure;

@@ -6,8 +6,8 @@ import java.util.Locale;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.justonce.order.value.OrderDetails;
-import org.justonce.order.value.PlaceOrder;
+import org.justonce.order.command.OrderDetails;
+import org.justonce.order.command.PlaceOrder;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.Sha256;
 

@@ -15,7 +15,7 @@ import org.justonce.application.job.JobSchedule;
 import org.justonce.order.DeadlineService;
 import org.justonce.order.OrderService;
 import org.justonce.order.query.OrderQueries;
-import org.justonce.order.value.OverdueOrder;
+import org.justonce.order.query.OverdueOrder;
 import org.justonce.platform.CallContext;
 import org.justonce.platform.Database;
 import org.justonce.platform.Log;

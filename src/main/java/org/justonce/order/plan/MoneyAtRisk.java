@@ -31,29 +31,17 @@ public record MoneyAtRisk(
   public static MoneyAtRisk onOrders(
       List<OrderEffect> effects, long amountMinor, long atRiskMinor, String currency) {
     List<String> tenants = effects.stream().map(OrderEffect::tenant).distinct().toList();
+    String orderId = effects.isEmpty() ? null : effects.get(0).orderId();
+    String tenant = tenants.size() == 1 ? tenants.get(0) : null;
     return new MoneyAtRisk(
-        false,
-        effects.isEmpty() ? null : effects.get(0).orderId(),
-        tenants.size() == 1 ? tenants.get(0) : null,
-        null,
-        amountMinor,
-        atRiskMinor,
-        currency,
-        effects);
+        false, orderId, tenant, null, amountMinor, atRiskMinor, currency, effects);
   }
 
   /** The risk of a refund, which has this effect on its order. */
   public static MoneyAtRisk ofRefund(OrderEffect effect, String currency) {
-    long amountMinor = -effect.amountMinor();
+    long minor = -effect.amountMinor();
     return new MoneyAtRisk(
-        true,
-        effect.orderId(),
-        effect.tenant(),
-        null,
-        amountMinor,
-        amountMinor,
-        currency,
-        List.of(effect));
+        true, effect.orderId(), effect.tenant(), null, minor, minor, currency, List.of(effect));
   }
 
   /** Returns a copy that is filed under no order. */

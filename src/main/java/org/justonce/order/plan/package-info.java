@@ -1,5 +1,2 @@
-/**
- * Operators' corrections, and the plan that says what a command will do to orders before it is
- * approved or executed. These values depend on no entity and no service.
- */
+/** The plan that says what a command will do to orders, before it is approved or executed. */
 package org.justonce.order.plan;

@@ -16,14 +16,13 @@ import org.justonce.order.HistoryEntry;
 import org.justonce.order.HistoryView;
 import org.justonce.order.Order;
 import org.justonce.order.OrderNote;
+import org.justonce.order.OrderStatus;
 import org.justonce.order.OrderStore;
 import org.justonce.order.OrderView;
-import org.justonce.order.Payment;
-import org.justonce.order.PaymentStore;
-import org.justonce.order.value.OrderFilter;
-import org.justonce.order.value.OrderStatus;
-import org.justonce.order.value.OverdueOrder;
-import org.justonce.order.value.Refundable;
+import org.justonce.payment.Payment;
+import org.justonce.payment.PaymentStore;
+import org.justonce.payment.receipt.ReceiptStore;
+import org.justonce.payment.receipt.Refundable;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.ListQuery;
@@ -45,16 +44,22 @@ public class OrderQueries {
 
   @Inject private OrderStore orders;
   @Inject private PaymentStore payments;
+  @Inject private ReceiptStore receipts;
   @Inject private Database database;
 
   /** For the container. */
   public OrderQueries() {}
 
   public OrderQueries(
-      EntityManager entityManager, OrderStore orders, PaymentStore payments, Database database) {
+      EntityManager entityManager,
+      OrderStore orders,
+      PaymentStore payments,
+      ReceiptStore receipts,
+      Database database) {
     this.entityManager = entityManager;
     this.orders = orders;
     this.payments = payments;
+    this.receipts = receipts;
     this.database = database;
   }
 
@@ -67,13 +72,13 @@ public class OrderQueries {
   /** Returns how much of an order can still be refunded, in minor units. */
   public long refundableMinor(String orderId) {
     database.connect();
-    return payments.receipts().ofOrder(orderId).refundables().stream()
+    return receipts.ofOrder(orderId).refundables().stream()
         .mapToLong(Refundable::refundableMinor)
         .sum();
   }
 
   private OrderView view(Order order) {
-    return OrderView.of(order, payments.of(order));
+    return orders.view(order);
   }
 
   /** Returns a page of orders, newest first. */
@@ -141,7 +146,7 @@ public class OrderQueries {
   private ListQuery pastDeadline(String deadlineField, OverdueOrder after) {
     database.connect();
     return new ListQuery(
-            "SELECT NEW org.justonce.order.value.OverdueOrder(o.id, "
+            "SELECT NEW org.justonce.order.query.OverdueOrder(o.id, "
                 + deadlineField
                 + ") FROM Order o")
         .and(deadlineField + " <= CURRENT_TIMESTAMP")

@@ -6,6 +6,7 @@ import jakarta.transaction.Transactional;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.function.Supplier;
+import org.justonce.accounting.ownership.TenantTable;
 import org.justonce.application.TenantScope;
 import org.justonce.application.json.Nfc;
 import org.justonce.application.paging.ListCursor;
@@ -14,10 +15,9 @@ import org.justonce.application.paging.Sort;
 import org.justonce.application.paging.SortedQuery;
 import org.justonce.application.paging.TimeRange;
 import org.justonce.application.paging.TimeSlice;
-import org.justonce.order.Payment;
-import org.justonce.order.PaymentView;
-import org.justonce.order.ownership.TenantTable;
-import org.justonce.order.value.Decision;
+import org.justonce.payment.Decision;
+import org.justonce.payment.Payment;
+import org.justonce.payment.PaymentView;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.ProblemException;
@@ -157,8 +157,8 @@ public class PaymentList {
 
   /**
    * Tells why a payment has the status DISMISSED. A report that is merged within its own receipt
-   * has no {@code settled_as}; its claim or its provider's decision shows the merge. Transaction:
-   * required.
+   * has no {@code settled_as}; the first row's confirmation, or its provider's decision, shows the
+   * merge. Transaction: required.
    */
   public Dismissal dismissalOf(String paymentId) {
     String sql =

@@ -6,10 +6,11 @@ import jakarta.interceptor.Interceptors;
 import java.util.List;
 import java.util.Optional;
 import org.justonce.application.OutageInterceptor;
-import org.justonce.order.Payment;
-import org.justonce.order.PaymentStore;
-import org.justonce.order.PaymentView;
-import org.justonce.order.receipt.Receipt;
+import org.justonce.payment.Payment;
+import org.justonce.payment.PaymentStore;
+import org.justonce.payment.PaymentView;
+import org.justonce.payment.receipt.Receipt;
+import org.justonce.payment.receipt.ReceiptStore;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 
@@ -19,14 +20,16 @@ import org.justonce.platform.Identifiers;
 public class PaymentQueries {
 
   private PaymentStore payments;
+  private ReceiptStore receipts;
   private Database database;
 
   /** For the container. */
   public PaymentQueries() {}
 
   @Inject
-  public PaymentQueries(PaymentStore payments, Database database) {
+  public PaymentQueries(PaymentStore payments, ReceiptStore receipts, Database database) {
     this.payments = payments;
+    this.receipts = receipts;
     this.database = database;
   }
 
@@ -36,12 +39,12 @@ public class PaymentQueries {
     return payments
         .find(paymentId)
         .filter(Payment::isReadable)
-        .map(any -> payments.receipts().of(paymentId));
+        .map(any -> receipts.read(paymentId));
   }
 
   /** Returns the receipt of a refund or dispute; empty if either is unknown. */
   public Optional<Receipt> receiptOfReversal(String reversalId) {
-    return payments.receipts().paymentOfReversal(reversalId).flatMap(this::receiptOf);
+    return receipts.paymentOfReversal(reversalId).flatMap(this::receiptOf);
   }
 
   /** Returns the payment with the provider's raw event, as far as the caller may see them. */

@@ -3,12 +3,13 @@ package org.justonce.order.query;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.justonce.accounting.journal.Journal;
 import org.justonce.application.TenantScope;
 import org.justonce.order.HistoryView;
-import org.justonce.order.PaymentView;
-import org.justonce.order.journal.Journal;
-import org.justonce.order.receipt.LegacyLinks;
-import org.justonce.order.receipt.ReceiptStore;
+import org.justonce.payment.Payment;
+import org.justonce.payment.PaymentView;
+import org.justonce.payment.receipt.LegacyLinks;
+import org.justonce.payment.receipt.ReceiptRows;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.ListQuery;
@@ -61,18 +62,14 @@ record TenantMask(Database database, TenantScope tenant) {
    * Returns the other tenants' orders that a row of the payment's receipt pays, has left or names.
    */
   private List<String> otherOrdersOf(String paymentId) {
-    List<String> rowIds = new ReceiptStore(database).membersOf(paymentId).paymentIds();
+    List<Payment> rows = new ReceiptRows(database).of(paymentId);
     Stream<String> presentIds =
-        new ListQuery("SELECT order_id, claimed_order_id, named_order_id FROM payment")
-                .and("id IN (?)", rowIds)
-                .rows(
-                    database,
-                    row -> Stream.of(row.getString(1), row.getString(2), row.getString(3)),
-                    rowIds.size())
-                .stream()
-                .flatMap(ids -> ids);
+        rows.stream()
+            .flatMap(row -> Stream.of(row.orderId(), row.intendedOrderId(), row.namedOrderId()));
     // Once a payment pays another order, only the journal remembers the order that it has left.
-    return otherOrdersAmong(Stream.concat(presentIds, new Journal(database).orderIdsOf(rowIds)));
+    return otherOrdersAmong(
+        Stream.concat(
+            presentIds, new Journal(database).orderIdsOf(rows.stream().map(Payment::id).toList())));
   }
 
   /** Returns those of the ids that are orders of other tenants. An id may be null or unknown. */

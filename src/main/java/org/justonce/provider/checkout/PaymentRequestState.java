@@ -1,7 +1,7 @@
 package org.justonce.provider.checkout;
 
-import org.justonce.order.value.DueResult;
-import org.justonce.order.value.Refusal;
+import org.justonce.application.Refusal;
+import org.justonce.order.DueResult;
 import org.justonce.provider.ProviderPayment;
 
 /** The state of an order's payment request at one provider. */

@@ -8,7 +8,7 @@ import java.sql.Timestamp;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.justonce.order.value.ProviderWait;
+import org.justonce.order.ProviderWait;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.StoredInstant;

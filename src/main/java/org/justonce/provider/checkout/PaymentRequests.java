@@ -5,13 +5,14 @@ import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import java.util.List;
 import java.util.Optional;
+import org.justonce.application.Refusal;
 import org.justonce.application.TenantScope;
+import org.justonce.order.DueResult;
+import org.justonce.order.HistoryNote;
+import org.justonce.order.OrderProblem;
 import org.justonce.order.OrderService;
-import org.justonce.order.value.Arrival;
-import org.justonce.order.value.DueResult;
-import org.justonce.order.value.HistoryNote;
-import org.justonce.order.value.OrderProblem;
-import org.justonce.order.value.Refusal;
+import org.justonce.payment.Arrival;
+import org.justonce.payment.PaymentProblem;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredInstant;
 import org.justonce.provider.PaymentProvider;
@@ -58,7 +59,7 @@ public class PaymentRequests {
     if (due.manualCapture() && !supportsHolds) {
       return new PaymentRequestState.Refused(
           new Refusal(
-              OrderProblem.PROVIDER_NOT_ALLOWED,
+              PaymentProblem.PROVIDER_NOT_ALLOWED,
               "The provider " + provider.name() + " cannot hold a payment until it is captured."));
     }
     if (store.attempts(orderId).stream()

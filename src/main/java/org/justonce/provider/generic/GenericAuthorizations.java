@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import org.justonce.application.json.RequestDocument;
-import org.justonce.order.value.AuthorizationSnapshot;
+import org.justonce.payment.hold.AuthorizationSnapshot;
 import org.justonce.provider.PaymentEventReader;
 import org.justonce.provider.ProviderAuthorizations;
 import org.justonce.provider.ProviderHttp;

@@ -18,7 +18,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.justonce.application.LoopbackListeners;
 import org.justonce.application.json.NullableText;
-import org.justonce.order.value.RefundRequest;
 import org.justonce.outbound.OutboundRequest;
 import org.justonce.outbound.OutboundResponse;
 import org.justonce.platform.CallContext;
@@ -35,6 +34,7 @@ import org.justonce.provider.ProviderSettings;
 import org.justonce.provider.ProviderStatusException;
 import org.justonce.provider.RejectedByProviderException;
 import org.justonce.provider.WebhookResult;
+import org.justonce.refund.RefundRequest;
 
 /**
  * The adapter for Justonce's own (generic) protocol, which payment providers implement directly or

@@ -5,10 +5,10 @@ import static org.justonce.platform.SharedJson.JSON;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.util.Optional;
+import org.justonce.application.Refusal;
 import org.justonce.application.json.NullableText;
-import org.justonce.order.Payment;
 import org.justonce.order.PaymentResult;
-import org.justonce.order.value.Refusal;
+import org.justonce.payment.Payment;
 
 /**
  * The result of processing one delivery of a provider's event.

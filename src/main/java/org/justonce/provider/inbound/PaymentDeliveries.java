@@ -8,15 +8,14 @@ import java.util.function.Supplier;
 import org.justonce.application.TenantScope;
 import org.justonce.messaging.Delivery;
 import org.justonce.messaging.Inbox;
+import org.justonce.order.HistoryNote;
 import org.justonce.order.OrderService;
 import org.justonce.order.PaymentResult;
-import org.justonce.order.money.PaymentReversalService;
-import org.justonce.order.money.UnappliedPayments;
-import org.justonce.order.value.Arrival;
-import org.justonce.order.value.Door;
-import org.justonce.order.value.HistoryNote;
-import org.justonce.order.value.PaymentFact;
-import org.justonce.order.value.PaymentReversalFact;
+import org.justonce.order.UnappliedPayments;
+import org.justonce.payment.Arrival;
+import org.justonce.payment.Door;
+import org.justonce.payment.PaymentFact;
+import org.justonce.payment.reversal.PaymentReversalFact;
 import org.justonce.platform.Sha256;
 import org.justonce.provider.PaymentEvent;
 import org.justonce.provider.PaymentEventReader;
@@ -27,6 +26,7 @@ import org.justonce.provider.ProviderEventStore.Reason;
 import org.justonce.provider.WebhookResult;
 import org.justonce.provider.checkout.CheckoutSessionStore;
 import org.justonce.provider.checkout.PaymentRequests;
+import org.justonce.refund.booking.PaymentReversalService;
 
 /** Applies each payment provider's event once, whether it came by webhook, queue or lookup. */
 @ApplicationScoped

@@ -1,15 +1,16 @@
 package org.justonce.provider.inbound;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
-import org.justonce.order.authorization.AuthorizationStore;
-import org.justonce.order.journal.Journal;
-import org.justonce.order.value.Arrival;
-import org.justonce.order.value.Decision;
-import org.justonce.order.value.PaymentReversalFact;
+import org.justonce.accounting.journal.Journal;
+import org.justonce.order.UnappliedPayments;
+import org.justonce.payment.Arrival;
+import org.justonce.payment.hold.AuthorizationStore;
+import org.justonce.payment.reversal.PaymentReversalFact;
+import org.justonce.payment.reversal.PaymentReversalStore;
 import org.justonce.platform.Database;
+import org.justonce.platform.NodeSingleton;
 import org.justonce.provider.PaymentEvent;
 import org.justonce.provider.PaymentEventReader;
 import org.justonce.provider.PaymentProvider;
@@ -23,28 +24,17 @@ import org.justonce.provider.ProviderAccountStore;
  *
  * <p>Transaction: the caller's.
  */
-@ApplicationScoped
-public class SharedAccounts {
-
-  private PaymentProviders providers;
-  private ProviderAccountStore accounts;
-  private AuthorizationStore authorizations;
-  private Database database;
-
-  /** For the container. */
-  SharedAccounts() {}
+@NodeSingleton
+public record SharedAccounts(
+    PaymentProviders providers,
+    ProviderAccountStore accounts,
+    AuthorizationStore authorizations,
+    PaymentReversalStore reversals,
+    UnappliedPayments unappliedPayments,
+    Database database) {
 
   @Inject
-  public SharedAccounts(
-      PaymentProviders providers,
-      ProviderAccountStore accounts,
-      AuthorizationStore authorizations,
-      Database database) {
-    this.authorizations = authorizations;
-    this.providers = providers;
-    this.accounts = accounts;
-    this.database = database;
-  }
+  public SharedAccounts {}
 
   /** Whether the provider tags payments with this deployment's id, and this event lacks it. */
   boolean lacksOurInstallationId(String provider, String body) {
@@ -91,7 +81,10 @@ public class SharedAccounts {
       }
       String owner =
           bookedProvider(paymentRef, candidates)
-              .filter(other -> !tryTakeOver(paymentRef, other, provider))
+              .filter(
+                  other ->
+                      other.equals(provider)
+                          || !unappliedPayments.tryHandOver(settled.fact().at(other), provider))
               .orElse(provider);
       moveReversals(paymentRef, owner, candidates);
       return Optional.of(new PaymentEvent.Settled(settled.fact().at(owner)));
@@ -114,7 +107,9 @@ public class SharedAccounts {
                         .findFirst())
             .or(
                 () ->
-                    candidates.stream().filter(name -> hasReversals(name, paymentRef)).findFirst())
+                    candidates.stream()
+                        .filter(name -> reversals.hasAny(name, paymentRef))
+                        .findFirst())
             .orElse(fact.payment().provider());
     moveReversals(paymentRef, owner, candidates);
     // The order's event id includes the provider, so name no order until the owner is certain.
@@ -145,74 +140,13 @@ public class SharedAccounts {
         .findFirst();
   }
 
-  /**
-   * Dismisses a payment that is unapplied because its provider is not allowed for the order's
-   * tenant, if another provider now reports it for the first time. Returns true if dismissed.
-   */
-  private boolean tryTakeOver(String paymentRef, String currentOwner, String provider) {
-    boolean isDismissed =
-        database.execute(
-                """
-            UPDATE payment SET status = 'DISMISSED', resolved_at = %s, resolved_by = ?, resolution_note = ?
-            WHERE provider = ? AND provider_ref = ? AND status = 'UNAPPLIED' AND reason = 'provider-not-allowed'
-            AND NOT EXISTS (SELECT 1 FROM payment own WHERE own.provider = ? AND own.provider_ref = ?)
-            AND NOT EXISTS (SELECT 1 FROM refund r WHERE r.provider = ? AND r.provider_ref = ?)"""
-                    .formatted(database.now()),
-                Decision.PROVIDER_PREFIX + currentOwner,
-                "It is booked at " + provider + ", which shares the account.",
-                currentOwner,
-                paymentRef,
-                provider,
-                paymentRef,
-                currentOwner,
-                paymentRef)
-            == 1;
-    if (isDismissed) {
-      idsIn("payment", currentOwner, paymentRef)
-          .forEach(id -> new Journal(database).recordReceipt(id, Arrival.byNobody()));
-    }
-    return isDismissed;
-  }
-
-  private List<String> idsIn(String table, String provider, String paymentRef) {
-    return database.readWithoutWaiting(
-        "SELECT id FROM " + table + " WHERE provider = ? AND provider_ref = ?",
-        row -> row.getString(1),
-        provider,
-        paymentRef);
-  }
-
-  private boolean hasReversals(String provider, String paymentRef) {
-    String sql =
-        """
-        SELECT 1 FROM money_back WHERE provider = ? AND provider_ref = ?
-        UNION ALL SELECT 1 FROM pending_refund WHERE provider = ? AND provider_ref = ?""";
-    return !database
-        .readWithoutWaiting(sql, row -> true, provider, paymentRef, provider, paymentRef)
-        .isEmpty();
-  }
-
   /** Gives the owner the refunds and disputes that other providers reported before the payment. */
   private void moveReversals(String paymentRef, String owner, List<String> candidates) {
     for (String other : candidates) {
-      if (!other.equals(owner) && hasReversals(other, paymentRef)) {
-        List<String> reversalIds = idsIn("money_back", other, paymentRef);
-        for (String table : List.of("money_back", "pending_refund")) {
-          database.execute(
-              """
-              UPDATE %1$s SET provider = ?%2$s WHERE provider = ? AND provider_ref = ?
-              AND back_ref NOT IN (SELECT back_ref FROM %1$s WHERE provider = ? AND provider_ref = ?)"""
-                  .formatted(
-                      table,
-                      table.equals("money_back") ? ", payment_id = NULL, linked_as = NULL" : ""),
-              owner,
-              other,
-              paymentRef,
-              owner,
-              paymentRef);
-        }
-        reversalIds.forEach(
-            id -> new Journal(database).recordUnlinkedReversal(id, Arrival.byNobody()));
+      if (!other.equals(owner) && reversals.hasAny(other, paymentRef)) {
+        reversals
+            .moveToProvider(paymentRef, other, owner)
+            .forEach(id -> new Journal(database).recordUnlinkedReversal(id, Arrival.byNobody()));
       }
     }
   }

@@ -7,16 +7,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
-import org.justonce.order.money.RefundOutcomeService;
 import org.justonce.order.query.PaymentQueries;
-import org.justonce.order.receipt.Receipt;
-import org.justonce.order.value.PaymentReversalFact;
-import org.justonce.order.value.RefundRequest;
-import org.justonce.order.value.RefundStatus;
+import org.justonce.payment.receipt.Receipt;
+import org.justonce.payment.reversal.PaymentReversalFact;
+import org.justonce.payment.reversal.RefundStatus;
 import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.PaymentProviders;
 import org.justonce.provider.ProviderOutcome;
 import org.justonce.provider.checkout.CheckoutSessionStore;
+import org.justonce.refund.RefundRequest;
+import org.justonce.refund.booking.RefundOutcomeService;
 
 /**
  * Runs the provider lookups that operators request on demand.

@@ -1,12 +1,12 @@
 package org.justonce.provider.reconcile;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.justonce.order.value.PaymentReversalFact;
+import org.justonce.payment.reversal.PaymentReversalFact;
 import org.justonce.platform.Log;
+import org.justonce.platform.NodeSingleton;
 import org.justonce.provider.PaymentEvent;
 import org.justonce.provider.PaymentEventReader;
 import org.justonce.provider.PaymentProvider;
@@ -22,8 +22,8 @@ import org.justonce.provider.inbound.PaymentDeliveries;
  *
  * <p>Transaction: none is held during a call; each result is applied in its own.
  */
-@ApplicationScoped
-class PaymentReconciler {
+@NodeSingleton
+record PaymentReconciler(PaymentDeliveries eventReceiver, CheckoutSessionStore checkoutStore) {
 
   private static final Log LOG = Log.of(PaymentReconciler.class);
 
@@ -33,17 +33,8 @@ class PaymentReconciler {
    */
   private static final Duration MAX_FAILURE_TIME = Duration.ofDays(3);
 
-  private PaymentDeliveries eventReceiver;
-  private CheckoutSessionStore checkoutStore;
-
-  /** For the container. */
-  PaymentReconciler() {}
-
   @Inject
-  PaymentReconciler(PaymentDeliveries eventReceiver, CheckoutSessionStore checkoutStore) {
-    this.eventReceiver = eventReceiver;
-    this.checkoutStore = checkoutStore;
-  }
+  PaymentReconciler {}
 
   /**
    * Looks up the still payable pages of an order, and returns a failure if there is one.

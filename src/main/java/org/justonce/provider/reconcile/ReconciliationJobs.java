@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.eclipse.microprofile.metrics.Metadata;
 import org.eclipse.microprofile.metrics.Tag;
 import org.justonce.application.job.JobSchedule;
-import org.justonce.order.value.ProviderWorkDue;
+import org.justonce.order.ProviderWorkDue;
 import org.justonce.outbound.OutboundSwitch;
 import org.justonce.platform.Log;
 import org.justonce.platform.Meters;

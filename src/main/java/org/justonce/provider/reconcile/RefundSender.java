@@ -1,21 +1,21 @@
 package org.justonce.provider.reconcile;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.justonce.order.money.RefundOutcomeService;
-import org.justonce.order.value.PaymentReversalFact;
-import org.justonce.order.value.RefundRequest;
+import org.justonce.payment.reversal.PaymentReversalFact;
 import org.justonce.platform.CallContext;
 import org.justonce.platform.Log;
+import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.StoredInstant;
 import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.ProviderOutcome;
 import org.justonce.provider.ProviderRefund;
 import org.justonce.recovery.Recoveries;
 import org.justonce.recovery.Recovery;
+import org.justonce.refund.RefundRequest;
+import org.justonce.refund.booking.RefundOutcomeService;
 
 /**
  * Makes one attempt to send a refund. Its idempotency key never changes, because a failed call may
@@ -24,28 +24,17 @@ import org.justonce.recovery.Recovery;
  *
  * <p>Source: Stripe, "Advanced error handling".
  */
-@ApplicationScoped
-class RefundSender {
+@NodeSingleton
+record RefundSender(
+    PaymentReconciler paymentReconciler,
+    RefundOutcomeService refundOutcomes,
+    Recoveries recoveries) {
 
   private static final Log LOG = Log.of(RefundSender.class);
   private static final Duration PROMPT_WITHIN = Duration.ofMinutes(10);
 
-  private PaymentReconciler paymentReconciler;
-  private RefundOutcomeService refundOutcomes;
-  private Recoveries recoveries;
-
-  /** For the container. */
-  RefundSender() {}
-
   @Inject
-  RefundSender(
-      PaymentReconciler paymentReconciler,
-      RefundOutcomeService refundOutcomes,
-      Recoveries recoveries) {
-    this.paymentReconciler = paymentReconciler;
-    this.refundOutcomes = refundOutcomes;
-    this.recoveries = recoveries;
-  }
+  RefundSender {}
 
   /**
    * Sends a refund, or only looks up its status if it is no longer to be sent. Transaction: none.
@@ -136,9 +125,7 @@ class RefundSender {
   private boolean awaitsCheckOfRecovery(PaymentProvider provider, RefundRequest refund) {
     return !provider.listsRefunds()
         && refund.firstSentAt() == null
-        && provider
-            .lossesBeyondKeyLifetime(refundOutcomes.paymentRecordedAt(refund), recoveries)
-            .stream()
+        && provider.lossesBeyondKeyLifetime(refund.paymentRecordedAt(), recoveries).stream()
             .anyMatch(Recovery::isUnchecked);
   }
 

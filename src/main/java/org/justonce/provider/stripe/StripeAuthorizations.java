@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
-import org.justonce.order.value.AuthorizationSnapshot;
+import org.justonce.payment.hold.AuthorizationSnapshot;
 import org.justonce.platform.StrictJson;
 import org.justonce.provider.ProviderAuthorizations;
 import org.justonce.provider.ProviderSettings;

@@ -6,8 +6,8 @@ import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import java.util.Objects;
 import java.util.Optional;
-import org.justonce.order.value.PaymentReversalFact;
-import org.justonce.order.value.PaymentReversalFact.Change;
+import org.justonce.payment.reversal.PaymentReversalFact;
+import org.justonce.payment.reversal.PaymentReversalFact.Change;
 
 /**
  * A Stripe dispute, with the amount actually withdrawn. That differs from the disputed amount when

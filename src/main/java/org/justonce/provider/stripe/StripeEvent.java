@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.justonce.messaging.Delivery;
-import org.justonce.order.value.PaymentReversalFact;
+import org.justonce.payment.reversal.PaymentReversalFact;
 import org.justonce.platform.Sha256;
 import org.justonce.platform.StoredText;
 import org.justonce.platform.StrictJson;

@@ -23,8 +23,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.justonce.order.value.RefundRequest;
-import org.justonce.order.value.RefundStatus;
+import org.justonce.payment.reversal.RefundStatus;
 import org.justonce.platform.StoredInstant;
 import org.justonce.provider.CheckoutRequest;
 import org.justonce.provider.PaymentEventReader;
@@ -39,6 +38,7 @@ import org.justonce.provider.ProviderRefund;
 import org.justonce.provider.ProviderSettings;
 import org.justonce.provider.ProviderStatusException;
 import org.justonce.provider.WebhookResult;
+import org.justonce.refund.RefundRequest;
 
 /**
  * The adapter for Stripe. A payment request opens a Checkout Session, a page at Stripe where the

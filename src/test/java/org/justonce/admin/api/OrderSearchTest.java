@@ -9,8 +9,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.justonce.application.TenantScope;
 import org.justonce.application.paging.ListCursor;
-import org.justonce.order.value.OrderFilter;
-import org.justonce.order.value.OrderStatus;
+import org.justonce.order.OrderStatus;
+import org.justonce.order.query.OrderFilter;
 import org.justonce.platform.ProblemException;
 
 class OrderSearchTest {

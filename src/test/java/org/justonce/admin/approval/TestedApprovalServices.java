@@ -1,9 +1,11 @@
 package org.justonce.admin.approval;
 
+import java.util.List;
 import java.util.Optional;
 import org.justonce.admin.TestedAudit;
 import org.justonce.inquiry.Ownership;
 import org.justonce.order.TestedOrders;
+import org.justonce.order.plan.MoneyAtRisk;
 import org.justonce.platform.Transactions;
 import org.justonce.provider.PaymentProviders;
 import org.justonce.provider.reconcile.OnDemandLookups;
@@ -11,7 +13,7 @@ import org.justonce.security.ApprovalThresholds;
 
 /** The approval services, wired to a test database without an application server. */
 public record TestedApprovalServices(
-    DualControl dualControl, Approvals approvals, ApprovalStore store) {
+    DualControl dualControl, Approvals approvals, ApprovalStore store, Transactions transactions) {
 
   /** Wires the services. Threshold and daily limit are values such as {@code 5 EUR}, or null. */
   public static TestedApprovalServices of(
@@ -54,7 +56,7 @@ public record TestedApprovalServices(
             orderServices.captures,
             orderServices.refunds,
             orderServices.refundOutcomes,
-            orderServices.unappliedPayments,
+            orderServices.unappliedRefunds,
             orderServices.resolutions,
             orderServices.splits);
     DualControl dualControl =
@@ -70,6 +72,17 @@ public record TestedApprovalServices(
     return new TestedApprovalServices(
         dualControl,
         transactions.proxyOf(Approvals.class, new Approvals(store, actions, gate)),
-        store);
+        store,
+        transactions);
+  }
+
+  /**
+   * What counts towards the threshold before a further refund of the order or, without one, of the
+   * payment.
+   */
+  public long earlierOutflowMinor(String orderId, String paymentId) {
+    MoneyAtRisk risk = new MoneyAtRisk(true, orderId, null, paymentId, 1, 1, "EUR", List.of());
+    return transactions.commit(
+        () -> new EarlierDecisions(transactions.database).sumMinor(risk, ""));
   }
 }

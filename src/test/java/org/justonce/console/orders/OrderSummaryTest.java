@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.justonce.order.OrderStatus;
 import org.justonce.order.OrderView;
-import org.justonce.order.receipt.OrderBalance;
-import org.justonce.order.value.OrderStatus;
+import org.justonce.payment.receipt.OrderBalance;
 
 class OrderSummaryTest {
 

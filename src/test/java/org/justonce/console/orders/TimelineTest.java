@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.justonce.order.AttemptOutcome;
 import org.justonce.order.HistoryView;
-import org.justonce.order.value.Door;
+import org.justonce.payment.Door;
 
 /** Tests how the console words the entries of an order's history. */
 class TimelineTest {

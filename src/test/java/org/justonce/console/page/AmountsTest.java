@@ -6,7 +6,7 @@ import java.math.BigInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.justonce.order.value.Refusal;
+import org.justonce.payment.PaymentProblem;
 
 class AmountsTest {
 
@@ -90,7 +90,7 @@ class AmountsTest {
             amounts.formatAmountsIn(
                 "Requested by clerk-2. At most 100000 EUR in minor units can be refunded."))
         .isEqualTo("Requested by clerk-2. At most €1,000.00 can be refunded.");
-    assertThat(amounts.formatAmountsIn(Refusal.paymentReversed(500, "EUR", 30).detail()))
+    assertThat(amounts.formatAmountsIn(PaymentProblem.reversed(500, "EUR", 30).detail()))
         .startsWith("Of the payment's €5.00, €0.30 were refunded or are disputed. ");
     assertThat(amounts.formatAmountsIn("The returned units of '500 EUR' must be at most 1."))
         .isEqualTo("The returned units of '500 EUR' must be at most 1.");

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.justonce.order.value.OrderStatus;
+import org.justonce.order.OrderStatus;
 
 /** Tests the console's display labels for codes, ids and deduplication layers. */
 class LabelsTest {

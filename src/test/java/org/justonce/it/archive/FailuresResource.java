@@ -17,7 +17,7 @@ import java.io.IOException;
 import java.util.List;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.order.OrderService;
-import org.justonce.order.value.PlaceOrder;
+import org.justonce.order.command.PlaceOrder;
 import org.justonce.platform.CallerTenant;
 
 /** Protected operations that sell one piece of a product, and whose answer then goes wrong. */

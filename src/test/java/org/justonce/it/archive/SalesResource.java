@@ -19,7 +19,7 @@ import java.util.List;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.order.OrderService;
 import org.justonce.order.PlaceResult;
-import org.justonce.order.value.PlaceOrder;
+import org.justonce.order.command.PlaceOrder;
 import org.justonce.platform.CallerTenant;
 
 /** A protected operation that sells one piece of a product and then ends as the test wants. */

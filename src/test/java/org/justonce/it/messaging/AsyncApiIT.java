@@ -39,7 +39,7 @@ import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.order.value.WebhookEventQueue;
+import org.justonce.order.event.WebhookEventQueue;
 
 /** Tests that the AsyncAPI document is valid, and that real messages match its schemas. */
 class AsyncApiIT {

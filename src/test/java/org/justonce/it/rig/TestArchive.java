@@ -23,7 +23,7 @@ import org.justonce.it.archive.jobs.JobRecorder;
 import org.justonce.it.archive.jobs.JobsResource;
 import org.justonce.messaging.PausedRedrive;
 import org.justonce.messaging.RelayKillPoints;
-import org.justonce.order.RefundKillPoints;
+import org.justonce.refund.RefundKillPoints;
 
 /**
  * The product's archive with test-only classes and products added; nothing in it is replaced but by

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.justonce.application.json.RequestDocument;
 import org.justonce.order.TestedOrders;
-import org.justonce.order.value.PlaceOrder;
+import org.justonce.order.command.PlaceOrder;
 import org.justonce.platform.Identifiers;
 
 /** Pins the derivation of order ids, because event ids and providers' keys follow from them. */

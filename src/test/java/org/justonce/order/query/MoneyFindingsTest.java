@@ -7,11 +7,11 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.justonce.accounting.report.MoneyFinding;
 import org.justonce.application.BusinessTime;
-import org.justonce.order.plan.Correction;
-import org.justonce.order.report.MoneyFinding;
-import org.justonce.order.value.AmountRule;
-import org.justonce.order.value.PaymentShare;
+import org.justonce.correction.Correction;
+import org.justonce.correction.PaymentShare;
+import org.justonce.payment.AmountRule;
 
 /**
  * Tests the findings of the money check. SQL writes the states that only release 1.1.0 produces.

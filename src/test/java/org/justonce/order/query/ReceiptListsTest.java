@@ -9,21 +9,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.accounting.report.MoneyMovement;
 import org.justonce.application.BusinessTime;
 import org.justonce.application.TenantScope;
 import org.justonce.application.paging.Paging;
 import org.justonce.application.paging.Sort;
 import org.justonce.application.paging.TimeRange;
+import org.justonce.correction.Correction;
 import org.justonce.inquiry.Backlogs;
 import org.justonce.inquiry.DisputeList;
 import org.justonce.inquiry.UnassignedReversal;
 import org.justonce.order.OrderView;
 import org.justonce.order.TestedOrders;
-import org.justonce.order.plan.Correction;
-import org.justonce.order.report.MoneyMovement;
 import org.justonce.order.search.MetadataIndex;
-import org.justonce.order.value.AmountRule;
-import org.justonce.order.value.OrderFilter;
+import org.justonce.payment.AmountRule;
 
 /** Tests how lists, the daily report and erasure treat a receipt with several parts. */
 class ReceiptListsTest extends ReceiptFixture {

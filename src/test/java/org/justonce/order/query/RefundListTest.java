@@ -11,12 +11,12 @@ import org.justonce.application.TenantScope;
 import org.justonce.application.paging.ListCursor;
 import org.justonce.application.paging.TimeSlice;
 import org.justonce.inquiry.RefundList;
-import org.justonce.order.value.Arrival;
-import org.justonce.order.value.PaymentFact;
-import org.justonce.order.value.PaymentReversalFact;
-import org.justonce.order.value.PaymentReversalFact.Change;
-import org.justonce.order.value.RefundOrder;
-import org.justonce.order.value.RefundStatus;
+import org.justonce.payment.Arrival;
+import org.justonce.payment.PaymentFact;
+import org.justonce.payment.reversal.PaymentReversalFact;
+import org.justonce.payment.reversal.PaymentReversalFact.Change;
+import org.justonce.payment.reversal.RefundStatus;
+import org.justonce.refund.RefundOrder;
 
 /** Tests the console's list of refunds, which also has those that were made at a provider. */
 class RefundListTest extends ReceiptFixture {

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.justonce.order.PaymentView;
-import org.justonce.order.plan.Correction;
+import org.justonce.correction.Correction;
 import org.justonce.order.query.PaymentList.Dismissal;
-import org.justonce.order.value.AmountRule;
+import org.justonce.payment.AmountRule;
+import org.justonce.payment.PaymentView;
 
 /** Tests finding out what became of a payment that does not pay its order. */
 class StrayedPaymentsTest extends ReceiptFixture {

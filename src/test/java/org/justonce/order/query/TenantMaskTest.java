@@ -9,11 +9,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.application.TenantScope;
+import org.justonce.correction.Correction;
 import org.justonce.order.HistoryView;
-import org.justonce.order.PaymentView;
-import org.justonce.order.plan.Correction;
-import org.justonce.order.value.AmountRule;
-import org.justonce.order.value.Decision;
+import org.justonce.payment.AmountRule;
+import org.justonce.payment.Decision;
+import org.justonce.payment.PaymentView;
 import org.justonce.security.CurrentCaller;
 
 /** Tests what an operator of one tenant reads about money that also concerns another. */

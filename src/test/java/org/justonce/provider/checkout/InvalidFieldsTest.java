@@ -10,8 +10,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.justonce.application.json.RequestDocument;
 import org.justonce.application.json.RequestDocumentReader;
-import org.justonce.order.value.PaymentFact;
-import org.justonce.order.value.PlaceOrder;
+import org.justonce.order.command.PlaceOrder;
+import org.justonce.payment.PaymentFact;
 import org.justonce.platform.ProblemException;
 
 /** Tests that invalid fields of orders, payments and payment requests are reported by path. */

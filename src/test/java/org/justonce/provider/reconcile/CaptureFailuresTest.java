@@ -11,10 +11,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.inquiry.Backlogs;
-import org.justonce.order.money.RefundResult;
 import org.justonce.platform.StoredInstant;
 import org.justonce.platform.Transactions;
 import org.justonce.provider.generic.GenericAccount;
+import org.justonce.refund.RefundResult;
 import org.justonce.stripe.StripeApi.Fault;
 
 /**

@@ -13,9 +13,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.application.TenantScope;
 import org.justonce.order.PaymentResult;
-import org.justonce.order.money.RefundResult;
-import org.justonce.order.value.Arrival;
-import org.justonce.order.value.PaymentFact;
+import org.justonce.payment.Arrival;
+import org.justonce.payment.PaymentFact;
+import org.justonce.refund.RefundResult;
 
 /**
  * Tests holds that a shop reports as payments, and captures of another amount than we requested.

@@ -10,9 +10,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.justonce.application.TenantScope;
 import org.justonce.order.TestedOrders;
-import org.justonce.order.value.Arrival;
-import org.justonce.order.value.Decision;
-import org.justonce.order.value.PaymentFact;
+import org.justonce.payment.Arrival;
+import org.justonce.payment.Decision;
+import org.justonce.payment.PaymentFact;
 import org.justonce.provider.generic.GenericAccount;
 
 /** Tests what is kept when an operator discards a dead letter of the payment queue. */
@@ -101,7 +101,11 @@ class DiscardedPaymentsTest extends ShopFixture {
   void aLookupDoesNotSkipADiscardedPayment() {
     PaymentFact payment = shop.discard("id", message("payment.settled", 1300)).orElseThrow();
 
-    assertThat(shop.services.unappliedPayments.confirmIfRecorded(payment)).isFalse();
+    boolean isRecorded =
+        shop.services.transactions.commit(
+            () -> shop.services.unappliedPayments.confirmIfRecorded(payment));
+
+    assertThat(isRecorded).isFalse();
   }
 
   @ParameterizedTest

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.justonce.order.id.EventIds;
-import org.justonce.order.value.PaymentFact;
-import org.justonce.order.value.PaymentReversalFact;
+import org.justonce.order.event.EventIds;
+import org.justonce.payment.PaymentFact;
+import org.justonce.payment.reversal.PaymentReversalFact;
 import org.justonce.provider.generic.GenericAccount;
 
 /** A reference is used again after a cancellation, and a restore loses some of its orders. */

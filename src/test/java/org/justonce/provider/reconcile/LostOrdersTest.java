@@ -13,9 +13,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.justonce.application.TenantScope;
-import org.justonce.order.value.Arrival;
-import org.justonce.order.value.Decision;
-import org.justonce.order.value.PaymentFact;
+import org.justonce.payment.Arrival;
+import org.justonce.payment.Decision;
+import org.justonce.payment.PaymentFact;
 import org.justonce.platform.ProblemException;
 import org.justonce.provider.generic.GenericAccount;
 
@@ -172,8 +172,8 @@ class LostOrdersTest extends LostOrderFixture {
     shop.services.transactions.commit(
         () ->
             shop.services
-                .unappliedPayments
-                .planRefund(payment, new Decision("ops", "The order is lost."))
+                .unappliedRefunds
+                .plan(payment, new Decision("ops", "The order is lost."))
                 .execute());
 
     assertThat(status(place())).isEqualTo("INVENTORY_RESERVED");

@@ -15,14 +15,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.application.TenantScope;
-import org.justonce.order.money.RefundResult;
-import org.justonce.order.value.Arrival;
-import org.justonce.order.value.Decision;
-import org.justonce.order.value.PaymentFact;
+import org.justonce.payment.Arrival;
+import org.justonce.payment.Decision;
+import org.justonce.payment.PaymentFact;
 import org.justonce.platform.LoggedLines;
 import org.justonce.platform.ProblemException;
 import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.PaymentProviders;
+import org.justonce.refund.RefundResult;
 import org.justonce.stripe.StripeApi.Fault;
 
 /** Tests payments and hosted checkout pages at Stripe when webhooks or calls fail. */

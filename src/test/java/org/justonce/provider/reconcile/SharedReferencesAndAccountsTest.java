@@ -14,15 +14,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.application.TenantScope;
-import org.justonce.order.money.RefundResult;
-import org.justonce.order.money.ResolutionResult;
-import org.justonce.order.value.Arrival;
-import org.justonce.order.value.Decision;
-import org.justonce.order.value.Door;
-import org.justonce.order.value.PaymentFact;
-import org.justonce.order.value.PaymentReversalFact;
+import org.justonce.correction.ResolutionResult;
+import org.justonce.payment.Arrival;
+import org.justonce.payment.Decision;
+import org.justonce.payment.Door;
+import org.justonce.payment.PaymentFact;
+import org.justonce.payment.reversal.PaymentReversalFact;
 import org.justonce.provider.generic.GenericAccount;
 import org.justonce.provider.generic.GenericAccount.Payment;
+import org.justonce.refund.RefundResult;
 
 /** Tests payments that share a reference, and providers or applications that share an account. */
 class SharedReferencesAndAccountsTest extends ShopFixture {

@@ -24,14 +24,12 @@ import org.justonce.messaging.TestedMessaging;
 import org.justonce.order.ChangeResult;
 import org.justonce.order.PlaceResult;
 import org.justonce.order.TestedOrders;
-import org.justonce.order.authorization.AuthorizationStore;
-import org.justonce.order.money.RefundResult;
-import org.justonce.order.value.Arrival;
-import org.justonce.order.value.CapturePayment;
-import org.justonce.order.value.PaymentFact;
-import org.justonce.order.value.PlaceOrder;
-import org.justonce.order.value.RefundOrder;
+import org.justonce.order.command.CapturePayment;
+import org.justonce.order.command.PlaceOrder;
 import org.justonce.outbound.OutboundRequest;
+import org.justonce.payment.Arrival;
+import org.justonce.payment.PaymentFact;
+import org.justonce.payment.hold.AuthorizationStore;
 import org.justonce.platform.Database;
 import org.justonce.platform.StoredInstant;
 import org.justonce.platform.Transactions;
@@ -58,6 +56,8 @@ import org.justonce.provider.inbound.SharedAccounts;
 import org.justonce.provider.stripe.StripeProtocol;
 import org.justonce.recovery.Recoveries;
 import org.justonce.recovery.Recovery;
+import org.justonce.refund.RefundOrder;
+import org.justonce.refund.RefundResult;
 import org.justonce.stripe.StripeApi;
 import org.justonce.stripe.StripeLedger;
 
@@ -162,6 +162,8 @@ public final class TestedShop implements AutoCloseable {
                     providers,
                     accounts,
                     new AuthorizationStore(container.entityManager, container.database),
+                    services.reversalStore,
+                    services.unappliedPayments,
                     container.database),
                 providers,
                 services.reversals,

@@ -14,15 +14,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.accounting.journal.Accountant;
+import org.justonce.accounting.journal.JournalEntry;
+import org.justonce.accounting.report.MoneyFinding;
+import org.justonce.accounting.report.ReconciliationReport;
 import org.justonce.application.TenantScope;
 import org.justonce.order.TestedOrders;
-import org.justonce.order.journal.Accountant;
-import org.justonce.order.journal.JournalEntry;
-import org.justonce.order.report.MoneyFinding;
-import org.justonce.order.report.ReconciliationReport;
-import org.justonce.order.value.Arrival;
-import org.justonce.order.value.AuthorizationFact;
-import org.justonce.order.value.PaymentFact;
+import org.justonce.payment.Arrival;
+import org.justonce.payment.PaymentFact;
+import org.justonce.payment.hold.AuthorizationFact;
 import org.justonce.stripe.StripeApi.Fault;
 
 /**

@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.justonce.application.TenantScope;
+import org.justonce.correction.PaymentShare;
+import org.justonce.order.OrderStatus;
 import org.justonce.order.OrderView;
-import org.justonce.order.Payment;
-import org.justonce.order.PaymentView;
-import org.justonce.order.value.AmountRule;
-import org.justonce.order.value.OrderStatus;
-import org.justonce.order.value.PaymentShare;
+import org.justonce.payment.AmountRule;
+import org.justonce.payment.Payment;
+import org.justonce.payment.PaymentView;
 import org.justonce.simulation.money.Dimensions.Mistake;
 import org.justonce.simulation.money.Truth.Purpose;
 import org.justonce.simulation.money.Truth.ReversalState;
@@ -241,7 +241,7 @@ final class Bookkeeper {
     if (amountMinor == Books.outstandingMinor(order) && payment.reversalsInEffect().isEmpty()) {
       return AmountRule.MUST_FIT;
     }
-    if (amountMinor > purpose.totalMinor) {
+    if (!payment.settlesDebt && state.overpays(purpose, amountMinor)) {
       return AmountRule.ACCEPT_DIFFERENCE;
     }
     // An order is captured once, so less than its total settles it.

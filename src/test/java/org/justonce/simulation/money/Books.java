@@ -6,15 +6,15 @@ import java.util.Optional;
 import org.justonce.application.TenantScope;
 import org.justonce.application.paging.TimeSlice;
 import org.justonce.it.rig.JsonText;
+import org.justonce.order.OrderStatus;
 import org.justonce.order.OrderView;
-import org.justonce.order.Payment;
-import org.justonce.order.PaymentView;
 import org.justonce.order.TestedOrders;
 import org.justonce.order.query.PaymentList;
-import org.justonce.order.receipt.Receipt;
-import org.justonce.order.value.OrderStatus;
-import org.justonce.order.value.RefundStatus;
-import org.justonce.order.value.RefundView;
+import org.justonce.payment.Payment;
+import org.justonce.payment.PaymentView;
+import org.justonce.payment.receipt.Receipt;
+import org.justonce.payment.reversal.RefundStatus;
+import org.justonce.refund.RefundView;
 import org.justonce.simulation.money.Truth.Purpose;
 import org.justonce.simulation.money.Truth.TruePayment;
 
@@ -126,6 +126,10 @@ final class Books {
   /** The requested refunds with this status, or all if it is null. */
   List<RefundView> refunds(RefundStatus status) {
     return services.refunds.list(TenantScope.ALL, status, TimeSlice.oldestFirst(null), PAGE_SIZE);
+  }
+
+  List<RefundView> refundsOf(TenantScope tenant) {
+    return services.refunds.list(tenant, null, TimeSlice.oldestFirst(null), PAGE_SIZE);
   }
 
   /** The order's events as subscribers get them. No relay runs, so they stay in the outbox. */

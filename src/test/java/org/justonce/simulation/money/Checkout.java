@@ -45,6 +45,9 @@ final class Checkout {
     if (funds == Funds.PAID_TWICE) {
       transfer(Purpose.ORDER_A, Purpose.ORDER_A.totalMinor, true);
     }
+    if (funds == Funds.SECOND_INSTALMENT_OVERPAYS) {
+      transfer(Purpose.ORDER_A, 5000, true);
+    }
     if (funds.isHold()) {
       state.log("the customer authorizes ORDER_A");
       String pageId = state.shop.openPaymentPage(namedOrderId, state.providerName()).orElseThrow();
@@ -68,7 +71,8 @@ final class Checkout {
     String terms =
         funds.isHold() && order == Purpose.ORDER_A
             ? "'capture':'manual'"
-            : "'dueAt':'2099-01-01T00:00:00Z','partialPayments':" + (funds == Funds.INSTALMENT);
+            : "'dueAt':'2099-01-01T00:00:00Z','partialPayments':"
+                + (funds == Funds.INSTALMENT || funds == Funds.SECOND_INSTALMENT_OVERPAYS);
     String body =
         "{'currency':'EUR',%s,'lines':[{'name':'Advice','quantity':1,'unitPriceMinor':%d}]}"
             .formatted(terms, order.totalMinor);

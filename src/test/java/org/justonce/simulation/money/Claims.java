@@ -7,9 +7,9 @@ import java.util.List;
 import org.justonce.admin.approval.Approval;
 import org.justonce.order.OrderView;
 import org.justonce.order.PaymentResult;
-import org.justonce.order.value.AmountRule;
-import org.justonce.order.value.Arrival;
-import org.justonce.order.value.PaymentFact;
+import org.justonce.payment.AmountRule;
+import org.justonce.payment.Arrival;
+import org.justonce.payment.PaymentFact;
 import org.justonce.simulation.money.Dimensions.Approving;
 import org.justonce.simulation.money.Dimensions.Debt;
 import org.justonce.simulation.money.Dimensions.Funds;
@@ -118,7 +118,7 @@ final class Claims {
     if (amountMinor == order.totalMinor) {
       return AmountRule.MUST_FIT;
     }
-    return amountMinor > order.totalMinor || state.scenario.get(Debt.class).isWrittenOff()
+    return state.overpays(order, amountMinor) || state.scenario.get(Debt.class).isWrittenOff()
         ? AmountRule.ACCEPT_DIFFERENCE
         : AmountRule.PART_PAYMENT;
   }

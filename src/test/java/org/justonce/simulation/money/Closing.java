@@ -3,13 +3,16 @@ package org.justonce.simulation.money;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.justonce.order.OrderStatus;
 import org.justonce.order.OrderView;
-import org.justonce.order.value.OrderStatus;
+import org.justonce.payment.PaymentView;
 import org.justonce.simulation.money.Dimensions.Debt;
 import org.justonce.simulation.money.Dimensions.Incident;
+import org.justonce.simulation.money.Dimensions.Payout;
 import org.justonce.simulation.money.Dimensions.Restore;
 import org.justonce.simulation.money.Dimensions.SecondIncident;
 import org.justonce.simulation.money.Truth.Purpose;
+import org.justonce.simulation.money.Truth.ReversalState;
 import org.justonce.simulation.money.Truth.TruePayment;
 
 /** Ends a history whose books are right: all debts are settled, and then all money is refunded. */
@@ -80,11 +83,25 @@ final class Closing {
   private void collect(Purpose order, long amountMinor) {
     if (amountMinor > 0) {
       boolean wasPaid = books.isPaid(order);
-      bookkeeper.book(
-          checkout.transfer(order, amountMinor, !state.scenario.has(Debt.MARKED_AS_PAID)));
+      TruePayment payment =
+          checkout.transfer(order, amountMinor, !state.scenario.has(Debt.MARKED_AS_PAID));
+      payment.settlesDebt = true;
+      bookkeeper.book(payment);
       assertThat(books.isPaid(order))
           .as("an order becomes paid just when its debt is covered")
           .isEqualTo(wasPaid || truth.debtMinor(order) == 0);
+    }
+  }
+
+  /** Leaves the payment's money to the operator, unless a dispute holds it. */
+  void takeOffOrders(TruePayment payment) {
+    for (PaymentView part : books.partsOf(payment)) {
+      Purpose order = books.purposeOf(part);
+      if (order != Purpose.NO_ORDER && !payment.has(ReversalState.DISPUTED)) {
+        commands.unapply(part);
+        payment.detach(order, part.amountMinor());
+        state.occurred.add(Payout.OPERATOR_REFUNDS);
+      }
     }
   }
 

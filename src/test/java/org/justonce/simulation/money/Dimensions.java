@@ -29,7 +29,8 @@ final class Dimensions {
           List.of(Approving.values()),
           List.of(Debt.values()),
           List.of(Appeal.values()),
-          List.of(Feed.values()));
+          List.of(Feed.values()),
+          List.of(Payout.values()));
 
   private Dimensions() {}
 
@@ -43,6 +44,8 @@ final class Dimensions {
     OVERPAYMENT(10_000, 0, 2000),
     /** An operator applies all of it to the order, and accepts the difference. */
     OVERPAYMENT_ACCEPTED(12_000, 0, 0),
+    /** The same for an instalment, after an earlier one of 50.00. */
+    SECOND_INSTALMENT_OVERPAYS(7000, 0, 0),
     SPLIT(10_000, 5000, 0),
     /** Equal shares, so that a refund of one is also all that is left of the transfer. */
     SPLIT_IN_HALVES(5000, 5000, 0),
@@ -86,7 +89,11 @@ final class Dimensions {
 
     /** Whether no order can take the money unless an operator decides. */
     boolean needsOperator() {
-      return this == UNDERPAYMENT || this == OVERPAYMENT_ACCEPTED || shares().size() > 1;
+      return this == UNDERPAYMENT || isAcceptedExcess() || shares().size() > 1;
+    }
+
+    boolean isAcceptedExcess() {
+      return this == OVERPAYMENT_ACCEPTED || this == SECOND_INSTALMENT_OVERPAYS;
     }
   }
 
@@ -277,7 +284,16 @@ final class Dimensions {
    */
   enum Feed {
     NO_FEED,
-    FEED_REPEATS_REPORTS
+    FEED_REPEATS_REPORTS,
+    /** After the merge, the feed also reports a refund as pending, and then as failed. */
+    FEED_BEGINS_REFUND
+  }
+
+  /** Who refunds what is left of the payment in the end. */
+  enum Payout {
+    SHOP_REFUNDS,
+    /** The operator takes the payment off its orders first, so that its refunds have no order. */
+    OPERATOR_REFUNDS
   }
 
   /** What becomes of the amount that a customer still owes in the end. */

@@ -10,6 +10,7 @@ import org.justonce.simulation.money.Dimensions.Funds;
 import org.justonce.simulation.money.Dimensions.Incident;
 import org.justonce.simulation.money.Dimensions.Mistake;
 import org.justonce.simulation.money.Dimensions.PaymentFields;
+import org.justonce.simulation.money.Dimensions.Payout;
 import org.justonce.simulation.money.Dimensions.Protocol;
 import org.justonce.simulation.money.Dimensions.Reporters;
 import org.justonce.simulation.money.Dimensions.Restore;
@@ -36,7 +37,7 @@ final class Exclusions {
     if (value instanceof Incident incident) {
       return incidentExcludes(incident, other);
     }
-    if (value.equals(Feed.FEED_REPEATS_REPORTS)) {
+    if (variesAny(value, Set.of(Feed.class))) {
       // An operator can merge two reports only if the first pays one order with all of its money.
       return (other instanceof Funds funds
               && !funds.shares().keySet().equals(Set.of(Purpose.ORDER_A)))
@@ -67,7 +68,11 @@ final class Exclusions {
     boolean needsMoney =
         (other instanceof Incident incident && incident.isReversal())
             || (other instanceof SecondIncident second && second.incident.isReversal())
-            || Set.of(SecondIncident.THEN_UNDONE, Mistake.OPERATOR_MISALLOCATES).contains(other)
+            || Set.of(
+                    SecondIncident.THEN_UNDONE,
+                    Mistake.OPERATOR_MISALLOCATES,
+                    Payout.OPERATOR_REFUNDS)
+                .contains(other)
             || variesAny(other, Set.of(Extent.class, ReversalFields.class));
     boolean needsTransfer =
         variesAny(other, Set.of(PaymentFields.class))
@@ -76,7 +81,7 @@ final class Exclusions {
                     Restore.ORDERS_LOST,
                     Restore.REPORTS_AND_INCIDENT_LOST)
                 .contains(other);
-    if (funds == Funds.OVERPAYMENT_ACCEPTED) {
+    if (funds.isAcceptedExcess()) {
       // Correcting a mistake would leave the excess waiting, which is the plain overpayment.
       return variesAny(other, Set.of(Mistake.class));
     }

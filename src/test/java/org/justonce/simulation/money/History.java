@@ -15,6 +15,7 @@ import org.justonce.simulation.money.Dimensions.Funds;
 import org.justonce.simulation.money.Dimensions.Incident;
 import org.justonce.simulation.money.Dimensions.Mistake;
 import org.justonce.simulation.money.Dimensions.PaymentFields;
+import org.justonce.simulation.money.Dimensions.Payout;
 import org.justonce.simulation.money.Dimensions.Protocol;
 import org.justonce.simulation.money.Dimensions.Reporters;
 import org.justonce.simulation.money.Dimensions.Restore;
@@ -42,6 +43,7 @@ final class History {
   private final Oracle oracle;
   private final RefundProbe refundProbe;
   private final SecondProvider secondProvider;
+  private final TestedApprovalServices approvalServices;
 
   private final List<Runnable> reportsSoFar = new ArrayList<>();
   private TruePayment payment;
@@ -55,6 +57,7 @@ final class History {
 
   History(HistoryState state, TestedApprovalServices approvalServices) {
     this.state = state;
+    this.approvalServices = approvalServices;
     scenario = state.scenario;
     Books books = new Books(state);
     OperatorCommands commands = new OperatorCommands(state, approvalServices);
@@ -69,7 +72,7 @@ final class History {
     closing = new Closing(state, books, commands, bookkeeper, checkout, refunds);
     oracle = new Oracle(state, books);
     refundProbe = new RefundProbe(state, books);
-    secondProvider = new SecondProvider(state, books, commands);
+    secondProvider = new SecondProvider(state, books, commands, refunds);
   }
 
   void play() {
@@ -103,6 +106,11 @@ final class History {
     // The events of the closing refunds would cover up wrong totals in earlier events.
     oracle.checkEvents();
     appealChargeback();
+    if (scenario.has(Payout.OPERATOR_REFUNDS)) {
+      closing.takeOffOrders(payment);
+    } else {
+      state.noteEffectOf(Payout.class);
+    }
     closing.refundEverything();
     state.log("an hour passes, in which the provider is polled");
     state.shop.clock.advance(Duration.ofHours(1));
@@ -111,12 +119,13 @@ final class History {
     refunds.checkStatuses();
     oracle.checkEvents();
     oracle.checkTenants();
+    oracle.checkOperatorsRefunds(refunds.operatorsRefunds(), approvalServices);
     oracle.checkClosedJournal();
   }
 
   private void checkRepeatedReports() {
     if (secondProvider.tryRepeatReports(payment)) {
-      state.occurred.add(Feed.FEED_REPEATS_REPORTS);
+      state.noteEffectOf(Feed.class);
       oracle.checkBooks("after a second provider's reports");
     } else if (state.scenario.has(Feed.NO_FEED)) {
       state.occurred.add(Feed.NO_FEED);

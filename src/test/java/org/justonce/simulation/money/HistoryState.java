@@ -6,10 +6,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.justonce.accounting.journal.Accountant;
 import org.justonce.application.TenantScope;
 import org.justonce.order.TestedOrders;
-import org.justonce.order.journal.Accountant;
 import org.justonce.provider.reconcile.TestedShop;
+import org.justonce.simulation.money.Dimensions.Funds;
 import org.justonce.simulation.money.Dimensions.Protocol;
 import org.justonce.simulation.money.Dimensions.Tenants;
 import org.justonce.simulation.money.Truth.Purpose;
@@ -53,6 +54,15 @@ final class HistoryState {
         order != Purpose.ORDER_A && scenario.has(Tenants.TWO_TENANTS)
             ? "globex"
             : TestedOrders.TENANT);
+  }
+
+  /**
+   * Whether an order takes this amount of the scenario's payment only with an accepted difference.
+   */
+  boolean overpays(Purpose order, long amountMinor) {
+    return amountMinor > order.totalMinor
+        || (scenario.has(Funds.SECOND_INSTALMENT_OVERPAYS)
+            && amountMinor == Truth.sum(scenario.get(Funds.class).shares()));
   }
 
   void log(String line) {

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.justonce.order.ChangeResult;
 import org.justonce.order.OrderView;
-import org.justonce.order.Payment;
-import org.justonce.order.PaymentView;
+import org.justonce.payment.Payment;
+import org.justonce.payment.PaymentView;
 import org.justonce.simulation.money.Dimensions.Extent;
 import org.justonce.simulation.money.Dimensions.Funds;
 import org.justonce.simulation.money.Dimensions.Incident;
@@ -79,13 +79,15 @@ final class Incidents {
       return Optional.empty();
     }
     Evidence evidence = incident.isRefundHere() ? Evidence.CLEAR : evidenceOf(shares, payment);
-    int earlierCount = payment.reversals.size();
+    // A refund of the order may come from another of its payments.
+    List<TrueReversal> earlier = state.truth.reversals();
     if (incident.isRefundHere()) {
       refundHere(shares, payment, areBooksRight);
     } else {
       reverseAtProvider(incident, shares, payment);
     }
-    List<TrueReversal> made = payment.reversals.stream().skip(earlierCount).toList();
+    List<TrueReversal> made =
+        state.truth.reversals().stream().filter(each -> !earlier.contains(each)).toList();
     if (made.isEmpty()) {
       return Optional.empty();
     }

@@ -6,10 +6,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.justonce.order.journal.Accountant;
-import org.justonce.order.journal.EntryKind;
-import org.justonce.order.journal.JournalEntry;
-import org.justonce.order.journal.Position;
+import org.justonce.accounting.journal.Accountant;
+import org.justonce.accounting.journal.EntryKind;
+import org.justonce.accounting.journal.JournalEntry;
+import org.justonce.accounting.journal.Position;
 import org.justonce.simulation.money.Truth.Purpose;
 import org.justonce.simulation.money.Truth.TruePayment;
 

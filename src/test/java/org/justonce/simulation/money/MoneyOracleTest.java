@@ -29,6 +29,7 @@ import org.justonce.provider.reconcile.TestedShop;
  *       the journal then equal the truth.
  *   <li>At the end, each debt can be booked or written off, and exactly what is left can be
  *       refunded.
+ *   <li>The operator's refunds count towards the approval threshold, and belong to their tenant.
  *   <li>A shop that follows its events knows the refunded and disputed amounts.
  * </ul>
  *

@@ -3,15 +3,19 @@ package org.justonce.simulation.money;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import jakarta.json.JsonObject;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.justonce.admin.approval.TestedApprovalServices;
 import org.justonce.application.TenantScope;
+import org.justonce.order.OrderStatus;
 import org.justonce.order.OrderView;
-import org.justonce.order.PaymentView;
-import org.justonce.order.value.OrderStatus;
+import org.justonce.payment.PaymentView;
+import org.justonce.payment.reversal.RefundStatus;
+import org.justonce.refund.RefundView;
 import org.justonce.simulation.money.Dimensions.Mistake;
 import org.justonce.simulation.money.Dimensions.Tenants;
 import org.justonce.simulation.money.Truth.Purpose;
@@ -233,5 +237,41 @@ final class Oracle {
         }
       }
     }
+  }
+
+  /**
+   * Checks that the operator's refunds of unapplied money count towards the approval threshold, and
+   * belong to the tenant of the order that the money was meant for.
+   *
+   * @param paymentIds the refunded payments by refund id
+   */
+  void checkOperatorsRefunds(
+      Map<String, String> paymentIds, TestedApprovalServices approvalServices) {
+    Map<String, Long> sumsByOrder = new HashMap<>();
+    for (PaymentView part : books.payments(TenantScope.ALL)) {
+      List<RefundView> made =
+          books.refunds(RefundStatus.DONE).stream()
+              .filter(refund -> part.id().equals(paymentIds.get(refund.id())))
+              .toList();
+      long madeMinor = made.stream().mapToLong(RefundView::amountMinor).sum();
+      assertThat(approvalServices.earlierOutflowMinor(null, part.id()))
+          .as("a payment's approval sum is what the operator has refunded of it")
+          .isEqualTo(madeMinor);
+      state.orderIds.forEach(
+          (order, id) -> {
+            if (id.equals(part.order())) {
+              sumsByOrder.merge(id, madeMinor, Long::sum);
+              assertThat(books.refundsOf(state.tenantOf(order)))
+                  .as("a tenant sees the refunds of its payments")
+                  .containsAll(made);
+            }
+          });
+    }
+    // The order's sum also has the payments that the operator has dismissed or marked as refunded.
+    sumsByOrder.forEach(
+        (orderId, minor) ->
+            assertThat(approvalServices.earlierOutflowMinor(orderId, null))
+                .as("an order's approval sum includes the operator's refunds of its money")
+                .isGreaterThanOrEqualTo(minor));
   }
 }

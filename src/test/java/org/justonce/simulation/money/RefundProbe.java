@@ -6,12 +6,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.justonce.application.TenantScope;
-import org.justonce.order.PaymentView;
 import org.justonce.order.TestedOrders;
-import org.justonce.order.money.RefundResult;
-import org.justonce.order.value.Arrival;
-import org.justonce.order.value.Decision;
-import org.justonce.order.value.RefundOrder;
+import org.justonce.payment.Arrival;
+import org.justonce.payment.Decision;
+import org.justonce.payment.PaymentView;
+import org.justonce.refund.RefundOrder;
+import org.justonce.refund.RefundResult;
 import org.justonce.simulation.money.Truth.TruePayment;
 
 /**

@@ -10,11 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.justonce.order.money.RefundResult;
-import org.justonce.order.value.Arrival;
-import org.justonce.order.value.RefundOrder;
-import org.justonce.order.value.RefundStatus;
-import org.justonce.order.value.RefundView;
+import org.justonce.payment.Arrival;
+import org.justonce.payment.PaymentView;
+import org.justonce.payment.reversal.RefundStatus;
+import org.justonce.refund.RefundOrder;
+import org.justonce.refund.RefundResult;
+import org.justonce.refund.RefundView;
 import org.justonce.simulation.money.Dimensions.Network;
 import org.justonce.simulation.money.Dimensions.Protocol;
 import org.justonce.simulation.money.Dimensions.Restore;
@@ -38,6 +39,7 @@ final class RefundRequests {
 
   private final List<ShopRequest> acceptedRequests = new ArrayList<>();
   private final Set<Long> amountsBeforeRestore = new HashSet<>();
+  private final Map<String, String> operatorsRefunds = new HashMap<>();
   private int keyCount;
 
   RefundRequests(
@@ -93,10 +95,21 @@ final class RefundRequests {
 
   /** Has the operator refund all that waits of a payment. */
   void requestForUnapplied(TruePayment payment) {
-    Books.unapplied(books.partsOf(payment)).forEach(commands::refundUnapplied);
+    for (PaymentView part : Books.unapplied(books.partsOf(payment))) {
+      List<String> earlierIds = books.refunds(null).stream().map(RefundView::id).toList();
+      commands.refundUnapplied(part);
+      books.refunds(null).stream()
+          .filter(refund -> !earlierIds.contains(refund.id()))
+          .forEach(refund -> operatorsRefunds.put(refund.id(), part.id()));
+    }
     books.pendingRefunds().stream()
         .filter(refund -> refund.orderId() == null)
         .forEach(refund -> awaitedRefunds.put(refund.id(), Purpose.NO_ORDER));
+  }
+
+  /** By refund id: the unapplied payment that the operator has refunded. */
+  Map<String, String> operatorsRefunds() {
+    return operatorsRefunds;
   }
 
   void noteBackup() {

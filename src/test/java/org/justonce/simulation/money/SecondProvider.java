@@ -1,16 +1,19 @@
 package org.justonce.simulation.money;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.List;
 import org.justonce.application.TenantScope;
-import org.justonce.order.Payment;
-import org.justonce.order.PaymentView;
 import org.justonce.order.TestedOrders;
-import org.justonce.order.value.Arrival;
-import org.justonce.order.value.Door;
-import org.justonce.order.value.PaymentFact;
-import org.justonce.order.value.PaymentReversalFact;
-import org.justonce.order.value.PaymentReversalFact.Change;
+import org.justonce.payment.Arrival;
+import org.justonce.payment.Door;
+import org.justonce.payment.Payment;
+import org.justonce.payment.PaymentFact;
+import org.justonce.payment.PaymentView;
+import org.justonce.payment.reversal.PaymentReversalFact;
+import org.justonce.payment.reversal.PaymentReversalFact.Change;
 import org.justonce.simulation.money.Dimensions.Feed;
+import org.justonce.simulation.money.Truth.Purpose;
 import org.justonce.simulation.money.Truth.TruePayment;
 import org.justonce.simulation.money.Truth.TrueReversal;
 
@@ -19,20 +22,25 @@ final class SecondProvider {
   private static final String NAME = "feed";
   private static final String REFERENCE = "feed-line";
 
+  private static final Arrival ARRIVAL = new Arrival(Door.QUEUE, null, null);
+
   private final HistoryState state;
   private final Books books;
   private final OperatorCommands commands;
+  private final RefundRequests refunds;
+  private int begunRefunds;
 
-  SecondProvider(HistoryState state, Books books, OperatorCommands commands) {
+  SecondProvider(
+      HistoryState state, Books books, OperatorCommands commands, RefundRequests refunds) {
     this.state = state;
     this.books = books;
     this.commands = commands;
+    this.refunds = refunds;
   }
 
   /** Returns false if the scenario has no feed, or the payment cannot be merged now. */
   boolean tryRepeatReports(TruePayment payment) {
-    List<PaymentView> parts =
-        state.scenario.has(Feed.FEED_REPEATS_REPORTS) ? books.partsOf(payment) : List.of();
+    List<PaymentView> parts = state.scenario.has(Feed.NO_FEED) ? List.of() : books.partsOf(payment);
     if (parts.size() != 1
         || parts.get(0).status() != Payment.Status.APPLIED
         || !books.pendingRefunds().isEmpty()) {
@@ -40,18 +48,34 @@ final class SecondProvider {
     }
     state.log("a second provider repeats the reports as " + REFERENCE);
     TestedOrders services = state.shop.services;
-    Arrival arrival = new Arrival(Door.QUEUE, null, null);
-    services.orders.markPaid(TenantScope.ALL, money(payment.amountMinor()), arrival);
+
+    services.orders.markPaid(TenantScope.ALL, money(payment.amountMinor()), ARRIVAL);
     for (TrueReversal reversal : payment.reversalsInEffect()) {
-      PaymentReversalFact report =
-          new PaymentReversalFact(
-              changeOf(reversal), money(Truth.sum(reversal.shares)), reversal.ref, null);
-      services.transactions.commit(() -> services.reversals.record(report, arrival));
+      report(changeOf(reversal), reversal.ref, Truth.sum(reversal.shares));
     }
     books.payments(TenantScope.ALL).stream()
         .filter(copy -> copy.providerRef().equals(REFERENCE))
         .forEach(copy -> commands.merge(copy, parts.get(0)));
+    if (state.scenario.has(Feed.FEED_BEGINS_REFUND) && payment.refundableMinor() > 0) {
+      beginAndFailRefund();
+    }
     return true;
+  }
+
+  private void beginAndFailRefund() {
+    String ref = "feed-refund-" + begunRefunds++;
+    state.log("the second provider reports a refund of one cent as pending, and then as failed");
+    report(Change.REFUND_PENDING, ref, 1);
+    assertThat(refunds.request(Purpose.ORDER_A, state.truth.refundableMinor(Purpose.ORDER_A)))
+        .as("a refund that is pending at either provider cannot be refunded again")
+        .isFalse();
+    report(Change.REFUND_FAILED, ref, 1);
+  }
+
+  private void report(Change change, String ref, long amountMinor) {
+    TestedOrders services = state.shop.services;
+    PaymentReversalFact report = new PaymentReversalFact(change, money(amountMinor), ref, null);
+    services.transactions.commit(() -> services.reversals.record(report, ARRIVAL));
   }
 
   private static PaymentFact money(long amountMinor) {

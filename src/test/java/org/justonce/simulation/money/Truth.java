@@ -63,6 +63,9 @@ final class Truth {
 
     boolean isReportedByProvider;
 
+    /** Whether the customer has made this payment for a debt that was left in the end. */
+    boolean settlesDebt;
+
     private TruePayment(String ref) {
       this.ref = ref;
     }
@@ -101,14 +104,6 @@ final class Truth {
       return reversalsInEffect().stream()
           .mapToLong(reversal -> reversal.shares.getOrDefault(purpose, 0L))
           .sum();
-    }
-
-    /** What counts towards the order's total. A refunded excess cannot make up for a chargeback. */
-    private long creditMinor(Purpose order) {
-      long excess = Math.max(0, shareMinor(order) - order.totalMinor);
-      long refundedExcess = Math.min(excess, reversedMinor(order, ReversalState.REFUNDED));
-      return Math.max(
-          0, shareMinor(order) - refundedExcess - reversedMinor(order, ReversalState.CHARGED_BACK));
     }
 
     boolean has(ReversalState state) {
@@ -164,6 +159,10 @@ final class Truth {
     return payment;
   }
 
+  List<TrueReversal> reversals() {
+    return payments.stream().flatMap(payment -> payment.reversals.stream()).toList();
+  }
+
   Optional<TruePayment> find(String ref) {
     return payments.stream().filter(payment -> payment.ref.equals(ref)).findFirst();
   }
@@ -195,9 +194,27 @@ final class Truth {
         + total(payment -> payment.reversedMinor(order, ReversalState.DISPUTED));
   }
 
-  /** The debt before any write-off. A chargeback is owed again, and a refund is not. */
+  /**
+   * The debt before any write-off. A chargeback is owed again, and a refund is not. But a refund of
+   * what the customer had overpaid cannot make up for a chargeback.
+   */
   long debtMinor(Purpose order) {
-    long kept = total(payment -> payment.creditMinor(order));
+    long excess =
+        Math.max(
+            0,
+            total(payment -> payment.settlesDebt ? 0 : payment.shareMinor(order))
+                - order.totalMinor);
+    long refunded =
+        total(
+            payment ->
+                payment.settlesDebt ? 0 : payment.reversedMinor(order, ReversalState.REFUNDED));
+    long firstKept =
+        total(payment -> payment.settlesDebt ? 0 : payment.shareMinor(order))
+            - Math.min(excess, refunded)
+            - chargedBackMinor(order);
+    long kept =
+        Math.max(0, firstKept)
+            + total(payment -> payment.settlesDebt ? payment.shareMinor(order) : 0);
     return isCancelled(order) ? 0 : Math.max(0, order.totalMinor - kept);
   }
 

@@ -1,0 +1,196 @@
+package org.justonce.accounting.journal;
+
+import java.sql.Date;
+import java.sql.Timestamp;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.justonce.payment.Arrival;
+import org.justonce.payment.JournalMarks;
+import org.justonce.payment.Payment;
+import org.justonce.payment.receipt.LockedReceipt;
+import org.justonce.payment.receipt.Receipt;
+import org.justonce.payment.receipt.ReceiptPart;
+import org.justonce.payment.receipt.Reversal;
+import org.justonce.platform.Database;
+import org.justonce.platform.Identifiers;
+import org.justonce.platform.SqlChange;
+import org.justonce.platform.StoredInstant;
+
+/**
+ * Writes the journal. Each method compares what the tables hold with what the journal holds for the
+ * same money, and appends the difference. So a repeated call appends nothing.
+ *
+ * <p>Transaction: the caller's, whose entities must be flushed. The caller has locked the receipt
+ * or order.
+ */
+public record Journal(Database database) {
+
+  private static final String INSERT =
+      "INSERT INTO journal_entry (id, booked_at, value_date, kind, amount_minor, channel, decided_by, %s) VALUES (%s)"
+          .formatted(Position.COLUMNS, placeholders(17));
+
+  /**
+   * The entry of a new payment that pays one order, and has changed nothing else. The caller runs
+   * the statement together with others, and has marked the payment row as journaled.
+   */
+  public static SqlChange paymentEntry(
+      Payment payment, String tenant, String orderReference, Arrival arrival) {
+    Position position =
+        new Position(
+            EntryKind.PAYMENT,
+            payment.id(),
+            payment.currency(),
+            payment.provider(),
+            payment.providerRef(),
+            null,
+            payment.id(),
+            tenant,
+            payment.orderId(),
+            orderReference);
+    Change change = new Change(EntryKind.PAYMENT, position, payment.amountMinor());
+    return entry(change, payment.recordedAt(), arrival);
+  }
+
+  /** Records a receipt's payments, its refunds and disputes, and its orders' write-offs. */
+  public void recordReceipt(LockedReceipt locked, Arrival arrival) {
+
+    Receipt receipt = locked.current();
+    List<String> paymentIds = locked.rows().stream().map(Payment::id).toList();
+    List<String> changedIds =
+        JournalMarks.PAYMENT.mark(database, paymentIds, JournalMarks.PAYMENT.isUnjournaled());
+    // Settling an order may have deleted a refund that only released a hold. It gets no mark.
+    List<String> reversalIds =
+        JournalMarks.MONEY_BACK.mark(
+            database, receipt.reversals().stream().map(Reversal::id).toList(), "1 = 1");
+    List<String> sourceIds = Stream.concat(paymentIds.stream(), reversalIds.stream()).toList();
+
+    Map<Position, Long> before = balanceOf(sourceIds);
+    List<Holding> after =
+        ReceiptHoldings.of(database, locked, arrival)
+            .all(id -> changedIds.contains(id) ? Long.MAX_VALUE : notedRefundMinor(before, id));
+    record(
+        before,
+        after.stream().filter(each -> sourceIds.contains(each.position().sourceId())).toList(),
+        arrival);
+
+    List<String> orderIds =
+        Stream.concat(
+                before.keySet().stream().map(Position::orderId),
+                receipt.parts().stream().map(ReceiptPart::orderId))
+            .filter(Objects::nonNull)
+            .distinct()
+            .toList();
+    for (WriteOffDifference writeOff : WriteOffDifference.lockAndRead(database, orderIds)) {
+      // A job that finds an order's first write-off has found one that is older than the journal.
+      Instant at =
+          receipt
+              .allocationOf(writeOff.orderId())
+              .filter(any -> writeOff.isFirst() && arrival.door() == null)
+              .map(ReceiptPart::appliedAt)
+              .orElseGet(StoredInstant::now);
+      append(List.of(entry(writeOff.change(), at, arrival)));
+    }
+  }
+
+  private static long notedRefundMinor(Map<Position, Long> balance, String paymentId) {
+    return balance.entrySet().stream()
+        .filter(each -> each.getKey().subject() == EntryKind.REFUND)
+        .filter(each -> each.getKey().sourceId().equals(paymentId))
+        .mapToLong(each -> -each.getValue())
+        .sum();
+  }
+
+  /**
+   * Records a refund or dispute that is linked to no payment, and does nothing for any other. It
+   * locks no payment, so it cannot deadlock with the payment's first report.
+   */
+  public void recordUnlinkedReversal(String reversalId, Arrival arrival) {
+    List<String> ids = List.of(reversalId);
+    if (!JournalMarks.MONEY_BACK.mark(database, ids, "payment_id IS NULL").isEmpty()) {
+      record(balanceOf(ids), new ReversalRows(database).holdingOf(reversalId, arrival), arrival);
+    }
+  }
+
+  /** Reverses the entries of a refund or dispute that the caller has deleted. */
+  public void recordDeletedReversal(String reversalId, Arrival arrival) {
+    record(balanceOf(List.of(reversalId)), List.of(), arrival);
+  }
+
+  /** Records a change of the amount that an order has written off. */
+  public void recordWriteOff(String orderId, Arrival arrival) {
+    for (WriteOffDifference writeOff : WriteOffDifference.lockAndRead(database, List.of(orderId))) {
+      append(List.of(entry(writeOff.change(), StoredInstant.now(), arrival)));
+    }
+  }
+
+  /** Returns the orders that these payments have ever paid. An id may occur several times. */
+  public Stream<String> orderIdsOf(List<String> paymentIds) {
+    return balanceOf(paymentIds).keySet().stream().map(Position::orderId).filter(Objects::nonNull);
+  }
+
+  /** Appends the entries that bring the journal's balance to the amounts of the holdings. */
+  private void record(Map<Position, Long> before, List<Holding> holdings, Arrival arrival) {
+    Map<Position, Long> after = new LinkedHashMap<>();
+    Map<Position, Holding> newSources = new LinkedHashMap<>();
+    for (Holding holding : holdings) {
+      Position position = holding.position();
+      after.put(position, holding.amountMinor());
+      if (before.keySet().stream().noneMatch(position::hasSourceOf)) {
+        newSources.put(position, holding);
+      }
+    }
+    Instant now = StoredInstant.now();
+    List<SqlChange> entries = new ArrayList<>();
+    for (Change change : Change.between(before, after)) {
+      Holding first = newSources.get(change.position());
+      entries.add(
+          first == null || change.kind() == EntryKind.ALLOCATION
+              ? entry(change, now, arrival)
+              : entry(change, first.since(), first.origin()));
+    }
+    append(entries);
+  }
+
+  private Map<Position, Long> balanceOf(List<String> sourceIds) {
+    Map<Position, Long> balance = new LinkedHashMap<>();
+    database
+        .readWithoutWaiting(
+            "SELECT id, amount_minor, %s FROM journal_entry WHERE source_id IN (%s) ORDER BY id"
+                .formatted(Position.COLUMNS, placeholders(sourceIds.size())),
+            row -> Map.entry(Position.read(row), row.getLong("amount_minor")),
+            sourceIds.toArray())
+        .forEach(entry -> balance.merge(entry.getKey(), entry.getValue(), Math::addExact));
+    return balance;
+  }
+
+  public void append(List<SqlChange> entries) {
+    if (!entries.isEmpty()) {
+      database.executeBatch(INSERT, entries.stream().map(each -> each.values().toArray()).toList());
+    }
+  }
+
+  private static SqlChange entry(Change change, Instant at, Arrival arrival) {
+    List<Object> values = new ArrayList<>();
+    Collections.addAll(
+        values,
+        Identifiers.next(),
+        Timestamp.from(at),
+        arrival.valueDate() == null ? null : Date.valueOf(arrival.valueDate()),
+        change.kind().name(),
+        change.amountMinor(),
+        Objects.toString(arrival.door(), null),
+        arrival.actor());
+    values.addAll(change.position().values());
+    return new SqlChange(INSERT, values);
+  }
+
+  public static String placeholders(int count) {
+    return String.join(", ", Collections.nCopies(count, "?"));
+  }
+}

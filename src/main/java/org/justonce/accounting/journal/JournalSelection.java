@@ -1,0 +1,60 @@
+package org.justonce.accounting.journal;
+
+import java.time.LocalDate;
+import java.util.Locale;
+import java.util.function.UnaryOperator;
+import org.justonce.accounting.report.ReportPeriod;
+import org.justonce.application.TenantScope;
+import org.justonce.application.paging.QueryParameter;
+
+/**
+ * Selects journal entries. A null field selects all.
+ *
+ * @param isAllocated whether the entries belong to an order
+ */
+public record JournalSelection(
+    LocalDate from,
+    LocalDate to,
+    TenantScope tenant,
+    String provider,
+    String currency,
+    EntryKind kind,
+    Boolean isAllocated,
+    JournalCursor after) {
+
+  public static JournalSelection of(ReportPeriod days) {
+    return new JournalSelection(
+        days.from(), days.to(), days.tenant(), null, null, null, null, null);
+  }
+
+  JournalSelection withDefaultEnd(LocalDate day) {
+    return new JournalSelection(
+        from, to == null ? day : to, tenant, provider, currency, kind, isAllocated, after);
+  }
+
+  /**
+   * Reads the query parameters of a list. The days are those of {@link ReportPeriod#read}, but a
+   * cursor needs no first day, and neither do the few unallocated entries. Without a last day, the
+   * list goes on to the open day, even if that lies ahead.
+   *
+   * @param parameters returns the value for a name, or null
+   * @throws org.justonce.platform.ProblemException 400 {@code invalid-parameter}
+   */
+  public static JournalSelection read(UnaryOperator<String> parameters, TenantScope tenant) {
+    ReportPeriod days = ReportPeriod.read(parameters.apply("from"), parameters.apply("to"), tenant);
+    JournalCursor after = QueryParameter.cursor(parameters.apply("after"), JournalCursor::decode);
+    Boolean isAllocated = QueryParameter.truth("allocated", parameters.apply("allocated"));
+    String currency = QueryParameter.text("currency", parameters.apply("currency"));
+    return new JournalSelection(
+        after != null || Boolean.FALSE.equals(isAllocated)
+            ? QueryParameter.day("from", parameters.apply("from"))
+            : days.from(),
+        QueryParameter.day("to", parameters.apply("to")),
+        tenant,
+        QueryParameter.text("provider", parameters.apply("provider")),
+        currency == null ? null : currency.toUpperCase(Locale.ROOT),
+        QueryParameter.name("kind", parameters.apply("kind"), EntryKind.class),
+        isAllocated,
+        after);
+  }
+}

@@ -1,0 +1,44 @@
+package org.justonce.accounting.journal;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import org.justonce.payment.Arrival;
+import org.justonce.platform.Database;
+import org.justonce.platform.StoredInstant;
+
+/** Reads refunds and disputes whose payment is unknown, or is dismissed. */
+record ReversalRows(Database database) {
+
+  /** The reversal's amount, on the order that it names; empty if it takes no money. */
+  List<Holding> holdingOf(String reversalId, Arrival arrival) {
+    String sql =
+        """
+        SELECT b.kind AS subject, b.id AS source_id, b.currency, b.provider, b.provider_ref, b.back_ref AS reversal_ref,
+          CAST(NULL AS VARCHAR(36)) AS payment_id, o.tenant, b.order_id, o.reference AS order_reference, b.amount_minor, b.told_at FROM money_back b LEFT JOIN customer_order o ON o.id = b.order_id
+        WHERE b.id = ? AND b.state NOT IN ('FAILED', 'WON')""";
+    return isCopy(reversalId)
+        ? List.of()
+        : database.readWithoutWaiting(sql, row -> read(row, arrival), reversalId);
+  }
+
+  /**
+   * Whether another provider on the same Stripe account has this reversal and its payment. Earlier
+   * releases recorded both for each provider. Stripe's ids are globally unique.
+   */
+  boolean isCopy(String reversalId) {
+    String sql =
+        """
+        SELECT 1 FROM money_back b, payment p, money_back original
+        WHERE b.id = ? AND b.provider_ref LIKE 'pi!_%' ESCAPE '!'
+        AND p.provider_ref = b.provider_ref AND p.provider <> b.provider AND (p.status <> 'DISMISSED' OR p.split_id IS NOT NULL)
+        AND original.provider = p.provider AND original.kind = b.kind AND original.back_ref = b.back_ref""";
+    return !database.readWithoutWaiting(sql, row -> true, reversalId).isEmpty();
+  }
+
+  private static Holding read(ResultSet row, Arrival arrival) throws SQLException {
+    Instant reportedAt = StoredInstant.of(row.getTimestamp("told_at"));
+    return new Holding(Position.read(row), -row.getLong("amount_minor"), reportedAt, arrival);
+  }
+}

@@ -1,0 +1,173 @@
+package org.justonce.accounting.ownership;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.justonce.application.TenantScope;
+import org.justonce.payment.receipt.LegacyLinks;
+import org.justonce.platform.Database;
+import org.justonce.platform.ListQuery;
+
+/**
+ * The tables whose rows belong to a tenant, with the ownership rule as SQL.
+ *
+ * <p>A payment belongs to the tenant of the order that it has paid or was meant to pay. If no such
+ * order exists, it belongs to its provider's only tenant at the time, or to none if the provider
+ * was shared. A refund or dispute belongs to the tenant of its order or, without an order, to the
+ * owner of its payment. Only one that is divided among several payments can have several owners.
+ */
+public enum TenantTable {
+  CUSTOMER_ORDER,
+  APPROVAL,
+  PAYMENT,
+  PAYMENT_ATTEMPT,
+  REFUND,
+  /** The refunds and disputes that providers have reported. */
+  MONEY_BACK;
+
+  /** SQL for a tenant's payments {@code its} in the receipt of a divided {@code money_back} row. */
+  private static final String OWN_PARTS =
+      "payment its WHERE (its.id = money_back.payment_id OR its.receipt_id = money_back.payment_id) AND %s = ?"
+          .formatted(tenantOfPayment("its"));
+
+  public static Optional<TenantTable> ofTable(String table) {
+    return Stream.of(values()).filter(owned -> owned.table().equals(table)).findFirst();
+  }
+
+  public String table() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  /**
+   * Returns SQL conditions whose one parameter is the tenant. The tenant owns a row that meets any
+   * of them. Run one query per condition, because an OR keeps PostgreSQL from using its indexes.
+   */
+  public List<String> ownershipConditions() {
+    return Stream.concat(conditionsViaOrder(), conditionsViaProvider()).toList();
+  }
+
+  /**
+   * Reads a page of the tenant's rows, merged from one query per condition. Transaction: mandatory.
+   *
+   * @param query reads a page under an ownership condition, which it must ignore if the scope is
+   *     all tenants
+   * @param order the sort order of the query; must tell any two rows apart
+   */
+  public <T> List<T> page(
+      Database database,
+      TenantScope tenant,
+      Function<String, List<T>> query,
+      Comparator<? super T> order,
+      int limit) {
+    if (tenant.isAll()) {
+      return query.apply(ownershipConditions().get(0));
+    }
+    Set<T> rows = new TreeSet<>(order);
+    conditionsViaOrder().map(query).forEach(rows::addAll);
+    if (hasPaymentsWithoutOrder(database, tenant.singleTenant().orElseThrow())) {
+      conditionsViaProvider().map(query).forEach(rows::addAll);
+    }
+    return rows.stream().limit(limit).toList();
+  }
+
+  /** Few tenants have such payments. This lookup saves the others a scan that finds nothing. */
+  private static boolean hasPaymentsWithoutOrder(Database database, String tenant) {
+    return !new ListQuery("SELECT 1 FROM payment")
+        .and("tenant = ? AND order_id IS NULL", tenant)
+        .rows(database, row -> true, 1)
+        .isEmpty();
+  }
+
+  private Stream<String> conditionsViaOrder() {
+    return switch (this) {
+      case CUSTOMER_ORDER, APPROVAL -> Stream.of("tenant = ?");
+      case PAYMENT -> Stream.of(ownsOrder(orderOfPayment("payment")));
+      case PAYMENT_ATTEMPT -> Stream.of(ownsOrder("payment_attempt.order_id"));
+      // With a plain join on order_id, PostgreSQL reads a period's open disputes of all tenants.
+      case MONEY_BACK ->
+          Stream.of(
+              ownsOrder(
+                  "COALESCE(money_back.order_id, %s)"
+                      .formatted(LegacyLinks.ofPayment(orderOfPayment("its"), table()))),
+              """
+              unassigned_minor IS NOT NULL AND EXISTS (SELECT 1 FROM %s AND (money_back.unassigned_minor > 0
+                OR its.id IN (SELECT s.payment_id FROM reversal_share s WHERE s.reversal_id = money_back.id)))"""
+                  .formatted(OWN_PARTS));
+      case REFUND ->
+          Stream.concat(
+              Stream.of(ownsOrder(table() + ".order_id")),
+              LegacyLinks.joins("its", table()).stream()
+                  .map(
+                      join ->
+                          "order_id IS NULL AND EXISTS (SELECT 1 FROM payment its, customer_order own WHERE %s AND own.id = %s AND own.tenant = ?)"
+                              .formatted(join, orderOfPayment("its"))));
+    };
+  }
+
+  private Stream<String> conditionsViaProvider() {
+    return switch (this) {
+      case PAYMENT -> Stream.of(ownsWithoutOrder("payment"));
+      // DISTINCT makes PostgreSQL start from these few payments.
+      case REFUND, MONEY_BACK ->
+          LegacyLinks.joins("its", "b").stream()
+              .map(
+                  join ->
+                      "order_id IS NULL AND id IN (SELECT DISTINCT b.id FROM payment its, %s b WHERE %s AND %s)"
+                          .formatted(table(), ownsWithoutOrder("its"), join));
+      default -> Stream.empty();
+    };
+  }
+
+  /** Returns SQL for the owner of a row that names an order or a payment, such as a refund. */
+  public static String tenantOfMovement(String alias) {
+    return "COALESCE(%s, %s)"
+        .formatted(
+            tenantOfOrder(alias + ".order_id"),
+            LegacyLinks.ofPayment(tenantOfPayment("its"), alias));
+  }
+
+  /** Returns an SQL expression for the owner of the payment with this table alias. */
+  public static String tenantOfPayment(String alias) {
+    return "COALESCE(%s, %s.tenant)".formatted(tenantOfOrder(orderOfPayment(alias)), alias);
+  }
+
+  /** Returns SQL for a receipt's owner: the tenant of all its parts, or else of its first row. */
+  public static String tenantOfReceipt(String id) {
+    return """
+        COALESCE((SELECT MAX(%2$s) FROM payment its LEFT JOIN customer_order own ON own.id = %3$s
+            WHERE (its.id = %1$s OR its.receipt_id = %1$s) AND its.status <> 'DISMISSED' HAVING MAX(%2$s) = MIN(COALESCE(%2$s, ''))),
+          (SELECT %4$s FROM payment its WHERE its.id = %1$s))"""
+        .formatted(
+            id, "COALESCE(own.tenant, its.tenant)", orderOfPayment("its"), tenantOfPayment("its"));
+  }
+
+  /**
+   * Returns SQL for the id of a payment through which the scope sees the receipt of a divided
+   * {@code money_back} row. Its one parameter is the tenant, unless the scope is all tenants.
+   */
+  public static String visiblePaymentOfReversal(TenantScope tenant) {
+    return tenant.isAll() ? "payment_id" : "(SELECT MIN(its.id) FROM " + OWN_PARTS + ")";
+  }
+
+  private static String ownsOrder(String id) {
+    return "EXISTS (SELECT 1 FROM customer_order own WHERE own.id = " + id + " AND own.tenant = ?)";
+  }
+
+  private static String ownsWithoutOrder(String payment) {
+    return "%1$s.tenant = ? AND %1$s.order_id IS NULL AND %2$s IS NULL"
+        .formatted(payment, tenantOfOrder(payment + ".claimed_order_id"));
+  }
+
+  private static String tenantOfOrder(String id) {
+    return "(SELECT own.tenant FROM customer_order own WHERE own.id = " + id + ")";
+  }
+
+  private static String orderOfPayment(String alias) {
+    return "COALESCE(%1$s.order_id, %1$s.claimed_order_id)".formatted(alias);
+  }
+}

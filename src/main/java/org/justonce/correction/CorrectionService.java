@@ -1,0 +1,220 @@
+package org.justonce.correction;
+
+import static org.justonce.correction.CorrectionResult.conflict;
+import static org.justonce.correction.CorrectionResult.planned;
+import static org.justonce.correction.CorrectionResult.rejected;
+import static org.justonce.correction.CorrectionResult.repeated;
+
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.justonce.application.Refusal;
+import org.justonce.order.Allocations;
+import org.justonce.order.HistoryNote;
+import org.justonce.order.Order;
+import org.justonce.order.OrderHistory;
+import org.justonce.order.OrderProblem;
+import org.justonce.order.OrderStore;
+import org.justonce.order.ReceiptBookkeeper;
+import org.justonce.order.ReceiptLocks;
+import org.justonce.order.plan.OrderEffect;
+import org.justonce.order.plan.Plan;
+import org.justonce.payment.AmountRule;
+import org.justonce.payment.Arrival;
+import org.justonce.payment.Decision;
+import org.justonce.payment.Payment;
+import org.justonce.payment.PaymentConfirmation;
+import org.justonce.payment.PaymentFact;
+import org.justonce.payment.PaymentProblem;
+import org.justonce.payment.PaymentStore;
+import org.justonce.payment.ResolutionAction;
+import org.justonce.payment.receipt.LockedReceipt;
+import org.justonce.payment.receipt.Receipt;
+import org.justonce.payment.receipt.ReceiptStore;
+import org.justonce.payment.receipt.Reversal;
+import org.justonce.payment.receipt.ReversalAssignment;
+import org.justonce.platform.NodeSingleton;
+
+/**
+ * Plans operators' corrections of the books. Repeating a correction changes nothing.
+ *
+ * <p>Rejected: 404 {@code payment-not-found}, {@code order-not-found}, {@code reversal-not-found};
+ * 409 {@code payment-state-conflict}, {@code order-state-conflict}; 422 {@code amount-mismatch}.
+ * Transaction: the caller's.
+ */
+@NodeSingleton
+public record CorrectionService(
+    OrderStore orders,
+    PaymentStore payments,
+    ReceiptStore receipts,
+    ReceiptLocks locks,
+    Allocations allocations,
+    PaymentMerges merges,
+    ReceiptBookkeeper bookkeeper,
+    PaymentResolutionService resolutions,
+    OrderHistory history) {
+
+  @Inject
+  public CorrectionService {}
+
+  /** A correction that concerns no order is filed under the tenant of all its payments. */
+  public Plan<CorrectionResult> plan(Correction correction, Decision decision) {
+    Plan<CorrectionResult> plan = planByKind(correction, decision);
+    return plan.risk()
+        .filter(risk -> risk.effects().isEmpty())
+        .map(risk -> Plan.of(risk.withTenant(tenantOf(correction)), plan.execution()))
+        .orElse(plan);
+  }
+
+  private String tenantOf(Correction correction) {
+    String otherId =
+        correction instanceof Correction.Merge merge ? merge.paymentId() : correction.targetId();
+    Optional<String> tenant = payments.find(correction.targetId()).map(Payment::tenant);
+    return tenant.equals(payments.find(otherId).map(Payment::tenant)) ? tenant.orElse(null) : null;
+  }
+
+  private Plan<CorrectionResult> planByKind(Correction correction, Decision decision) {
+    if (correction instanceof Correction.Move move) {
+      return planMove(move, decision);
+    }
+    if (correction instanceof Correction.Merge merge) {
+      return merges.plan(merge, decision);
+    }
+    return correction instanceof Correction.Assign assign
+        ? planAssignment(assign, decision)
+        : planWriteOff(correction.targetId(), decision);
+  }
+
+  private Plan<CorrectionResult> planMove(Correction.Move move, Decision decision) {
+    LockedReceipt receipt = locks.lock(move.targetId(), move.orderId()).orElse(null);
+    Optional<Order> target = orders.lock(move.orderId());
+    if (receipt == null || (move.orderId() != null && target.isEmpty())) {
+      return rejected(
+          receipt == null
+              ? PaymentProblem.notFound(move.targetId())
+              : OrderProblem.notFound(move.orderId()));
+    }
+    Payment payment = receipt.payment(move.targetId());
+    if (target.isEmpty() && payment.isReadable() && payment.isResolvedBy(ResolutionAction.REFUND)) {
+      return planReopening(receipt, payment, decision);
+    }
+    if (target
+        .map(Order::id)
+        .map(payment::isAppliedTo)
+        .orElse(payment.refusalTo(ResolutionAction.APPLY).isEmpty())) {
+      return move.rule() == AmountRule.ACCEPT_DIFFERENCE
+              && target.filter(order -> order.dueMinor() > 0).isPresent()
+          ? conflict(
+              "The payment is a part payment of this order already. Write off the rest instead.")
+          : repeated();
+    }
+    if (payment.orderId() == null
+        || (payment.confirmation() == PaymentConfirmation.HELD
+            && receipt.current().parts().get(0).confirmation() == PaymentConfirmation.HELD)) {
+      return conflict("Only a captured payment that is applied to an order can be moved.");
+    }
+    Optional<Plan<ResolutionResult>> allocation =
+        target.map(
+            order -> resolutions.planAllocation(receipt, payment, order, move.rule(), decision));
+    Optional<Refusal> rejection =
+        receipt.current().refusalToUse(payment.id()).or(() -> allocation.flatMap(Plan::rejection));
+    if (rejection.isPresent()) {
+      return rejected(rejection.get());
+    }
+    List<OrderEffect> effects = new ArrayList<>(allocations.effectsOfUnapplying(payment));
+    allocation.flatMap(Plan::risk).ifPresent(risk -> effects.addAll(risk.effects()));
+    return planned(
+        effects,
+        payment.amountMinor(),
+        payment.currency(),
+        () -> {
+          if (payment.mayBeUnconfirmed()) {
+            payment.setConfirmation(PaymentConfirmation.OPEN);
+          }
+          allocations.unapply(payment, decision);
+          allocation.ifPresentOrElse(
+              Plan::execute, () -> bookkeeper.book(receipt, Arrival.byOperator(decision)));
+        });
+  }
+
+  /** Takes back an operator's note of a refund, so that the money waits again. */
+  private Plan<CorrectionResult> planReopening(
+      LockedReceipt locked, Payment payment, Decision decision) {
+    Receipt receipt = locked.current();
+    return receipt.isReturned(receipt.part(payment.id()).orElseThrow())
+        ? conflict("The provider has reported that the money has gone back.")
+        : planned(
+            allocations.effectsOfUnapplying(payment),
+            payment.amountMinor(),
+            payment.currency(),
+            () -> {
+              payment.reopen();
+              bookkeeper.book(locked, Arrival.byOperator(decision));
+            });
+  }
+
+  private Plan<CorrectionResult> planWriteOff(String orderId, Decision decision) {
+    Order order = orders.lock(orderId).orElse(null);
+    if (order == null) {
+      return rejected(OrderProblem.notFound(orderId));
+    }
+    bookkeeper.refreshBalance(order);
+    long restMinor = order.dueMinor() + order.owedMinor();
+    if (restMinor == 0 && order.amounts().writtenOffMinor() > 0) {
+      return repeated();
+    }
+    if (restMinor == 0 || order.dueMinor() == order.totalMinor()) {
+      String detail =
+          restMinor == 0
+              ? "Nothing is due or owed."
+              : "Nothing of the order is paid. Cancel it instead.";
+      return rejected(new Refusal(OrderProblem.ORDER_STATE_CONFLICT, detail));
+    }
+    Runnable writeOff = () -> allocations.writeOff(order, restMinor, Arrival.byOperator(decision));
+    return planned(List.of(order.effectOf(0, restMinor)), 0, order.currency(), writeOff);
+  }
+
+  private Plan<CorrectionResult> planAssignment(Correction.Assign assign, Decision decision) {
+    Optional<LockedReceipt> found = receipts.paymentOfReversal(assign.targetId()).map(locks::lock);
+    Reversal reversal =
+        found.flatMap(receipt -> receipt.current().reversal(assign.targetId())).orElse(null);
+    if (reversal == null) {
+      return rejected(PaymentProblem.reversalNotFound(assign.targetId()));
+    }
+    if (reversal.shares().equals(assign.shares())) {
+      return repeated();
+    }
+    Receipt receipt = found.get().current();
+    Reversal assigned = reversal.withShares(assign.shares());
+    Optional<Refusal> rejection = ReversalAssignment.check(receipt, assigned);
+    if (rejection.isPresent()) {
+      return rejected(rejection.get());
+    }
+    Map<String, Long> gainsByOrder = new TreeMap<>(receipt.sharesByOrder(reversal));
+    receipt
+        .sharesByOrder(assigned)
+        .forEach((orderId, minor) -> gainsByOrder.merge(orderId, -minor, Long::sum));
+    gainsByOrder.values().removeIf(minor -> minor == 0);
+    List<OrderEffect> effects = new ArrayList<>();
+    gainsByOrder.forEach(
+        (id, minor) ->
+            effects.add(
+                orders.lock(id).orElseThrow().effectOf(reversal.takesMoney() ? minor : 0, 0)));
+    Arrival arrival = Arrival.byOperator(decision);
+    PaymentFact subject =
+        new PaymentFact(receipt.provider(), reversal.reference(), null, 0, reversal.currency());
+    return planned(
+        effects,
+        reversal.amountMinor(),
+        reversal.currency(),
+        () -> {
+          gainsByOrder.forEach(
+              (id, minor) ->
+                  history.noted(id, HistoryNote.of("reversal-assigned", subject, -minor, arrival)));
+          bookkeeper.book(found.get(), receipt.with(assigned), arrival);
+        });
+  }
+}

@@ -1,0 +1,186 @@
+package org.justonce.correction;
+
+import jakarta.inject.Inject;
+import java.math.BigInteger;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.justonce.application.Refusal;
+import org.justonce.application.TenantScope;
+import org.justonce.order.Allocations;
+import org.justonce.order.Order;
+import org.justonce.order.OrderProblem;
+import org.justonce.order.OrderStore;
+import org.justonce.order.ReceiptBookkeeper;
+import org.justonce.order.ReceiptLocks;
+import org.justonce.order.plan.MoneyAtRisk;
+import org.justonce.order.plan.OrderEffect;
+import org.justonce.order.plan.Plan;
+import org.justonce.payment.AmountRule;
+import org.justonce.payment.Arrival;
+import org.justonce.payment.Decision;
+import org.justonce.payment.Payment;
+import org.justonce.payment.PaymentFact;
+import org.justonce.payment.PaymentProblem;
+import org.justonce.payment.PaymentStore;
+import org.justonce.payment.PaymentView;
+import org.justonce.payment.ResolutionAction;
+import org.justonce.payment.receipt.LockedReceipt;
+import org.justonce.payment.receipt.Receipt;
+import org.justonce.payment.receipt.ReversalAssignment;
+import org.justonce.platform.NodeSingleton;
+import org.justonce.platform.StoredInstant;
+
+/**
+ * Divides an unapplied payment (one that has paid no order) among orders: all shares are applied,
+ * or none. Each share becomes a payment with the same reference at the provider, and so does any
+ * remainder, which stays unapplied.
+ *
+ * <p>Transaction: the caller's.
+ */
+@NodeSingleton
+public record PaymentSplitService(
+    OrderStore orders,
+    PaymentStore payments,
+    ReceiptLocks locks,
+    Allocations allocations,
+    ReceiptBookkeeper bookkeeper) {
+
+  @Inject
+  public PaymentSplitService {}
+
+  /**
+   * Plans the split. At risk are the write-offs and the whole payment, so that it cannot be moved
+   * in small steps. Repeating the request with the same shares changes nothing.
+   *
+   * <p>Rejected: 404 {@code payment-not-found}, {@code order-not-found}; 409 {@code
+   * payment-state-conflict}, {@code order-state-conflict}; 422 {@code amount-mismatch}, also when
+   * the shares exceed the payment.
+   */
+  public Plan<ResolutionResult> plan(
+      String paymentId, List<PaymentShare> shares, Decision decision) {
+    LockedReceipt locked =
+        locks
+            .lock(List.of(paymentId), shares.stream().map(PaymentShare::orderId).toList())
+            .get(paymentId);
+    if (locked == null) {
+      return PaymentResolutionService.rejected(PaymentProblem.notFound(paymentId));
+    }
+    Payment payment = locked.payment(paymentId);
+    if (payment.isSplit() && isSplitInto(locked, payment, shares)) {
+      return PaymentResolutionService.repeated(payment);
+    }
+    Receipt receipt = locked.current();
+    Stream<Refusal> ofShares =
+        shares.stream().flatMap(share -> checkShare(share, receipt, payment).stream());
+    return payment
+        .refusalTo(ResolutionAction.SPLIT)
+        .or(() -> checkOwner(payment))
+        .or(() -> receipt.refusalToUse(paymentId))
+        .or(() -> checkSum(receipt, payment, shares))
+        .or(ofShares::findFirst)
+        .map(PaymentResolutionService::rejected)
+        .orElseGet(
+            () -> Plan.of(riskOf(payment, shares), () -> split(locked, payment, shares, decision)));
+  }
+
+  private MoneyAtRisk riskOf(Payment payment, List<PaymentShare> shares) {
+    List<OrderEffect> effects =
+        shares.stream()
+            .map(share -> orderOf(share).effectOf(share.amountMinor(), share.rule()))
+            .toList();
+    long atRiskMinor =
+        effects.stream()
+            .mapToLong(OrderEffect::writeOffMinor)
+            .reduce(payment.amountMinor(), Math::addExact);
+    return MoneyAtRisk.onOrders(effects, payment.amountMinor(), atRiskMinor, payment.currency())
+        .withoutOrder();
+  }
+
+  private ResolutionResult split(
+      LockedReceipt receipt, Payment original, List<PaymentShare> shares, Decision decision) {
+    original.end(ResolutionAction.SPLIT, decision, StoredInstant.now());
+    long remainderMinor = original.amountMinor();
+    Arrival arrival = Arrival.byOperator(decision.operator());
+
+    for (PaymentShare share : shares) {
+      Payment part =
+          receipt.addShare(original, share.orderId(), share.amountMinor(), Payment.SHARE);
+      allocations.allocate(receipt, part, orderOf(share), share.rule(), decision, arrival);
+      remainderMinor -= share.amountMinor();
+    }
+    if (remainderMinor > 0) {
+      receipt.addShare(original, original.intendedOrderId(), remainderMinor, Payment.REMAINDER);
+    }
+    bookkeeper.book(
+        receipt,
+        ReversalAssignment.assignAfterSplit(receipt.lastBooked(), receipt.current()),
+        Arrival.byOperator(decision));
+    return new ResolutionResult.Resolved(PaymentView.of(original), false);
+  }
+
+  private Order orderOf(PaymentShare share) {
+    return orders.find(TenantScope.ALL, share.orderId()).orElseThrow();
+  }
+
+  private static boolean isSplitInto(
+      LockedReceipt receipt, Payment payment, List<PaymentShare> shares) {
+    Map<String, Long> existingShares = new HashMap<>();
+    receipt.rows().stream()
+        .filter(
+            share ->
+                payment.id().equals(share.splitFrom()) && !Payment.REMAINDER.equals(share.reason()))
+        .forEach(share -> existingShares.put(share.namedOrderId(), share.amountMinor()));
+    return existingShares.equals(
+        shares.stream()
+            .collect(Collectors.toMap(PaymentShare::orderId, PaymentShare::amountMinor)));
+  }
+
+  private Optional<Refusal> checkOwner(Payment payment) {
+    String detail = "The payment is unreadable, or it is another application's or provider's.";
+    return payments.isOurs(payment)
+        ? Optional.empty()
+        : Optional.of(PaymentProblem.conflict(detail));
+  }
+
+  /** The shares may include money that has gone back only if one of them is a part payment. */
+  private static Optional<Refusal> checkSum(
+      Receipt receipt, Payment payment, List<PaymentShare> shares) {
+    BigInteger sum =
+        shares.stream()
+            .map(share -> BigInteger.valueOf(share.amountMinor()))
+            .reduce(BigInteger.ZERO, BigInteger::add);
+    if (sum.compareTo(BigInteger.valueOf(payment.amountMinor())) > 0) {
+      return Optional.of(
+          new Refusal(
+              PaymentProblem.AMOUNT_MISMATCH,
+              "The shares exceed the payment's %d %s in minor units."
+                  .formatted(payment.amountMinor(), payment.currency())));
+    }
+    long leftMinor = receipt.refundableMinor(receipt.part(payment.id()).orElseThrow());
+    return sum.longValue() > leftMinor
+            && shares.stream().noneMatch(share -> share.rule() == AmountRule.PART_PAYMENT)
+        ? Optional.of(
+            PaymentProblem.conflict(
+                "Some of the payment is refunded or disputed, and %d %s in minor units are left."
+                    .formatted(leftMinor, payment.currency())))
+        : Optional.empty();
+  }
+
+  private Optional<Refusal> checkShare(PaymentShare share, Receipt receipt, Payment payment) {
+    Order order = orders.find(TenantScope.ALL, share.orderId()).orElse(null);
+    if (order == null) {
+      return Optional.of(OrderProblem.notFound(share.orderId()));
+    }
+    PaymentFact fact =
+        payment.factFor(order.id()).at(receipt.provider()).withAmount(share.amountMinor());
+    String name = Objects.requireNonNullElse(order.reference(), order.id());
+    return allocations
+        .check(order, fact, share.rule())
+        .map(refusal -> new Refusal(refusal.problem(), "Order " + name + ": " + refusal.detail()));
+  }
+}

@@ -1,0 +1,249 @@
+package org.justonce.order;
+
+import jakarta.inject.Inject;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.justonce.application.Refusal;
+import org.justonce.application.TenantScope;
+import org.justonce.payment.Arrival;
+import org.justonce.payment.Decision;
+import org.justonce.payment.Door;
+import org.justonce.payment.Payment;
+import org.justonce.payment.PaymentConfirmation;
+import org.justonce.payment.PaymentFact;
+import org.justonce.payment.PaymentProblem;
+import org.justonce.payment.PaymentStore;
+import org.justonce.payment.ProviderTenants;
+import org.justonce.payment.receipt.LockedReceipt;
+import org.justonce.payment.receipt.ReceiptStore;
+import org.justonce.platform.Identifiers;
+import org.justonce.platform.NodeSingleton;
+import org.justonce.platform.StoredInstant;
+
+/**
+ * Keeps the money that a provider has reported and that no order takes, for an operator. It also
+ * says when an order may still take such a payment over.
+ *
+ * <p>Transaction: the caller's.
+ */
+@NodeSingleton
+public record UnappliedPayments(
+    OrderStore orders,
+    PaymentStore payments,
+    ReceiptStore receipts,
+    ReceiptLocks locks,
+    UnconfirmedPayments unconfirmed,
+    ReceiptBookkeeper bookkeeper,
+    OrderHistory history,
+    ProviderTenants providerTenants) {
+
+  @Inject
+  public UnappliedPayments {}
+
+  /**
+   * Keeps a provider's report that was not applied, unless it is recorded already.
+   *
+   * @param order null if the report names no existing order
+   * @param paidByHold the unconfirmed payment that a shop has reported for the hold that this
+   *     report captures
+   * @return the given result, unless the report has turned out to be money that pays its order
+   *     already
+   */
+  PaymentResult keep(
+      PaymentFact fact,
+      Order order,
+      PaymentResult result,
+      Optional<Payment> paidByHold,
+      Arrival arrival) {
+    PaymentFact toStore =
+        isOtherTenantsAccount(fact.provider(), order) ? fact.withoutOrder() : fact;
+    if (!(result instanceof PaymentResult.Refused rejected)) {
+      unconfirmed.recordFurtherReport(fact, toStore, order, arrival);
+      return result;
+    }
+    if (!payments.tryInsertUnapplied(
+        toStore, rejected.refusal().problem().code(), arrival, StoredInstant.now())) {
+      return unconfirmed
+          .recordFurtherReport(fact, toStore, order, arrival)
+          .flatMap(this::alreadyPaidBy)
+          .orElseGet(() -> new PaymentResult.Refused(PaymentProblem.referenceUsed()));
+    }
+    LockedReceipt receipt = lockReceiptOf(fact);
+    Optional<Payment> sameMoney =
+        paidByHold.filter(held -> held.currency().equals(fact.currency()));
+    if (sameMoney.isPresent()) {
+      String id = sameMoney.get().id();
+      receipt.absorb(locks.lock(id));
+      unconfirmed.correct(
+          receipt, receipt.payment(id), receipt.payment(receipt.id()), order, arrival);
+    } else {
+      bookkeeper.book(receipt, arrival);
+    }
+    return sameMoney.flatMap(this::alreadyPaidBy).orElse(result);
+  }
+
+  private Optional<PaymentResult> alreadyPaidBy(Payment payment) {
+    return orders
+        .lock(payment.orderId())
+        .map(
+            order ->
+                new PaymentResult.AlreadyPaid(orders.viewPaidBy(order, payment), Optional.empty()));
+  }
+
+  /**
+   * Money in another tenant's provider account is stored without the order's id, because the
+   * order's operators could otherwise refund it.
+   */
+  private boolean isOtherTenantsAccount(String provider, Order order) {
+    return order != null && providerTenants.rejectionFor(provider, order.tenant()).isPresent();
+  }
+
+  private LockedReceipt lockReceiptOf(PaymentFact fact) {
+    return locks.lock(payments.find(fact).orElseThrow().id());
+  }
+
+  PaymentResult rejectUnknownOrder(PaymentFact fact, Arrival arrival) {
+    PaymentResult.Refused rejected =
+        new PaymentResult.Refused(OrderProblem.notFound(fact.orderId()));
+    if (!arrival.door().keepsRefused()) {
+      return rejected;
+    }
+    confirmDiscarded(fact, rejected.refusal());
+    return keep(fact, null, rejected, Optional.empty(), arrival);
+  }
+
+  /** Records a provider's event with unreadable data. The order's id may be null. */
+  void recordUnreadable(String provider, String intendedOrderId, Arrival arrival) {
+    Order order = orders.lock(intendedOrderId).orElse(null);
+    Instant now = StoredInstant.now();
+    payments.insertUnreadable(
+        provider, isOtherTenantsAccount(provider, order) ? null : intendedOrderId, arrival, now);
+    if (order != null) {
+      history.attemptedUnreadably(order.id(), provider, arrival, Payment.UNREADABLE_DATA, now);
+    }
+  }
+
+  /**
+   * Records a payment as belonging to another application on the same provider account, because it
+   * lacks this installation's id. No operator is alerted.
+   *
+   * @return false when its order or the payment itself is known here, and nothing was recorded
+   */
+  public boolean recordForOtherApplication(PaymentFact fact, Arrival arrival) {
+    if (orders.lock(fact.orderId()).isPresent()) {
+      return false;
+    }
+    if (payments.tryInsertUnapplied(
+        fact, Payment.OTHER_APPLICATION, arrival, StoredInstant.now())) {
+      bookkeeper.book(lockReceiptOf(fact), arrival);
+    }
+    return payments.find(fact).orElseThrow().isOfOtherApplication();
+  }
+
+  /**
+   * Dismisses a payment that is unapplied because its provider may not serve the order's tenant, if
+   * another provider on the same account now reports it for the first time.
+   *
+   * @return whether it was dismissed, so that the other provider can book it
+   */
+  public boolean tryHandOver(PaymentFact recorded, String otherProvider) {
+    String id = receipts.paymentIdOf(recorded).orElseThrow();
+    LockedReceipt receipt = locks.lock(id, recorded.orderId()).orElseThrow();
+    Payment payment = receipt.payment(id);
+    if (payment.status() != Payment.Status.UNAPPLIED
+        || !PaymentProblem.PROVIDER_NOT_ALLOWED.code().equals(payment.reason())
+        || !receipt.current().requests().isEmpty()
+        || receipts.paymentIdOf(recorded.at(otherProvider)).isPresent()) {
+      return false;
+    }
+    payment.settleAs(
+        null,
+        Decision.byProvider(
+            payment.provider(), "It is booked at " + otherProvider + ", which shares the account."),
+        StoredInstant.now());
+    orders.journal().recordReceipt(receipt, Arrival.byNobody());
+    return true;
+  }
+
+  /** Keeps the payment of a discarded message as unapplied, unless it is recorded already. */
+  public void recordDiscarded(PaymentFact fact, Arrival arrival) {
+    Order order = orders.lock(fact.orderId()).orElse(null);
+    PaymentFact toStore =
+        isOtherTenantsAccount(fact.provider(), order) ? fact.withoutOrder() : fact;
+    payments.tryInsertUnapplied(toStore, Payment.MESSAGE_DISCARDED, arrival, StoredInstant.now());
+    String id = payments.find(fact).orElseThrow().id();
+    LockedReceipt receipt = locks.lock(id);
+    if (!receipts.isRecorded(receipt.payment(id), fact)) {
+      receipt.addFurtherReport(toStore, arrival);
+    }
+    bookkeeper.book(receipt, arrival);
+  }
+
+  /**
+   * Notes that a provider has repeated a discarded message's payment, and why that is rejected. Its
+   * amount is now certain, so a further report under its reference is other money.
+   */
+  void confirmDiscarded(PaymentFact report, Refusal rejection) {
+    Predicate<Payment> isRepeated = row -> row.awaitsResending() && row.isRepeatedBy(report);
+    payments
+        .find(report)
+        .filter(isRepeated)
+        .map(row -> locks.lock(row.id()).payment(row.id()))
+        .filter(isRepeated)
+        .ifPresent(row -> row.reject(rejection.problem()));
+  }
+
+  /**
+   * Whether a provider's report of a payment is recorded already, applied or not. If a shop or an
+   * operator has recorded it, it is now confirmed. The capture of a payment that was only held is
+   * news, and so is a discarded message's payment.
+   */
+  public boolean confirmIfRecorded(PaymentFact fact) {
+    return payments
+        .find(fact)
+        .filter(row -> row.confirmation() != PaymentConfirmation.HELD && !row.awaitsResending())
+        .filter(row -> unconfirmed.confirmIfRecorded(row, fact))
+        .isPresent();
+  }
+
+  /** Locks the receipt of the row with the fact's reference, if the order can take that row. */
+  Optional<LockedReceipt> lockForTakeOver(
+      Payment row, Order order, PaymentFact fact, Door channel) {
+    if (!canTakeOver(row, order, fact, channel)) {
+      return Optional.empty();
+    }
+    LockedReceipt receipt = locks.lock(row.id());
+    Payment locked = receipt.payment(row.id());
+    boolean isFree =
+        canTakeOver(locked, order, fact, channel)
+            && (!locked.isDismissedAsUnconfirmed() || receipt.current().parts().isEmpty())
+            && receipt.current().refusalToUse(row.id()).isEmpty();
+    return isFree ? Optional.of(receipt) : Optional.empty();
+  }
+
+  private boolean canTakeOver(Payment row, Order order, PaymentFact fact, Door channel) {
+    // An operator may report a payment again that was dismissed as unconfirmed, within its tenant.
+    if (row.isDismissedAsUnconfirmed()) {
+      return channel == Door.OPERATOR
+          && fact.currency().equals(row.currency())
+          && orders.find(TenantScope.of(order.tenant()), row.intendedOrderId()).isPresent();
+    }
+    // A discarded message's payment may be reported again, and its provider may correct the amount.
+    if (row.awaitsResending() && (row.isRepeatedBy(fact) || !receipts.isRecorded(row, fact))) {
+      return (row.isFor(order.id())
+              || orders.find(TenantScope.ALL, row.intendedOrderId()).isEmpty())
+          && fact.currency().equals(row.currency())
+          && (row.hasAmountOf(fact) || (channel.keepsRefused() && row.isFor(order.id())));
+    }
+    // A shop or an operator may name the order of a payment whose order is unknown. So may a
+    // message, if a webhook has named an order that a restore lost.
+    return row.status() == Payment.Status.UNAPPLIED
+        && OrderProblem.ORDER_NOT_FOUND.code().equals(row.reason())
+        && row.hasAmountOf(fact)
+        && (!channel.keepsRefused()
+            || (channel == Door.QUEUE
+                && row.door() == Door.CALLBACK
+                && Identifiers.isWellFormed(row.namedOrderId())));
+  }
+}

@@ -1,0 +1,180 @@
+package org.justonce.order;
+
+import jakarta.inject.Inject;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.justonce.payment.Arrival;
+import org.justonce.payment.Decision;
+import org.justonce.payment.Door;
+import org.justonce.payment.Payment;
+import org.justonce.payment.PaymentConfirmation;
+import org.justonce.payment.PaymentFact;
+import org.justonce.payment.PaymentStore;
+import org.justonce.payment.receipt.LockedReceipt;
+import org.justonce.payment.receipt.Receipt;
+import org.justonce.payment.receipt.ReceiptStore;
+import org.justonce.payment.receipt.Reversal;
+import org.justonce.payment.receipt.ReversalAssignment;
+import org.justonce.platform.Identifiers;
+import org.justonce.platform.NodeSingleton;
+import org.justonce.platform.StoredInstant;
+
+/**
+ * Compares unconfirmed payments with providers' reports. A payment is unconfirmed while only a shop
+ * or an operator has said that its money arrived. Where the two differ, the provider's amount
+ * counts. Transaction: the caller's.
+ */
+@NodeSingleton
+public record UnconfirmedPayments(
+    OrderStore orders,
+    PaymentStore payments,
+    ReceiptStore receipts,
+    ReceiptLocks locks,
+    ReceiptBookkeeper bookkeeper,
+    OrderHistory history) {
+
+  @Inject
+  public UnconfirmedPayments {}
+
+  /**
+   * Records a provider's report whose reference is in use. It confirms or corrects an unconfirmed
+   * payment, unless it names another order or currency. Any other new report waits for an operator.
+   *
+   * @param toStore the report, without its order if the provider may not pay that order
+   * @param namedOrder null if the report names no existing order
+   * @return the payment that the report has corrected, if any
+   */
+  Optional<Payment> recordFurtherReport(
+      PaymentFact report, PaymentFact toStore, Order namedOrder, Arrival arrival) {
+    Payment found = payments.find(report).orElseThrow();
+    if (!isConfirmedBy(found, report) && receipts.isRecorded(found, report)) {
+      return Optional.empty();
+    }
+    LockedReceipt receipt = locks.lock(found.id());
+    Payment first = receipt.payment(found.id());
+    if (confirmIfRecorded(receipt, first, report)) {
+      return Optional.empty();
+    }
+    // After a restore, the provider still names the lost order, which its shop has placed anew
+    // and paid by message. Two webhooks, however, may be two shares of one transfer.
+    boolean isOfLostOrder =
+        first.door() == Door.QUEUE
+            && arrival.door() == Door.CALLBACK
+            && namedOrder == null
+            && Identifiers.isWellFormed(report.orderId())
+            && first.orderId() != null
+            && first.hasAmountOf(report);
+    boolean isSameMoney =
+        (first.isUnconfirmed() || isOfLostOrder)
+            && receipt.current().part(first.id()).isPresent()
+            && first.currency().equals(report.currency())
+            && (namedOrder == null || first.isFor(namedOrder.id()));
+    Payment added = receipt.addFurtherReport(toStore, arrival);
+    if (!isSameMoney) {
+      bookkeeper.book(receipt, arrival);
+      return Optional.empty();
+    }
+    correct(receipt, first, added, namedOrder, arrival);
+    return Optional.of(first);
+  }
+
+  /** Whether this very report is recorded. An unconfirmed payment that it repeats is confirmed. */
+  boolean confirmIfRecorded(Payment withReference, PaymentFact report) {
+    if (!isConfirmedBy(withReference, report)) {
+      return receipts.isRecorded(withReference, report);
+    }
+    LockedReceipt receipt = locks.lock(withReference.id());
+    return confirmIfRecorded(receipt, receipt.payment(withReference.id()), report);
+  }
+
+  /** Checks under the lock, because an operator may just have dismissed or merged the payment. */
+  private boolean confirmIfRecorded(
+      LockedReceipt receipt, Payment withReference, PaymentFact report) {
+    if (isConfirmedBy(withReference, report)) {
+      receipt.rows().stream()
+          .filter(Payment::mayBeUnconfirmed)
+          .forEach(row -> receipt.payment(row.id()).setConfirmation(PaymentConfirmation.CONFIRMED));
+    }
+    return receipts.isRecorded(withReference, report);
+  }
+
+  private static boolean isConfirmedBy(Payment payment, PaymentFact report) {
+    return payment.mayBeUnconfirmed() && payment.isRepeatedBy(report);
+  }
+
+  /**
+   * Replaces an unconfirmed amount by the provider's, and books the receipt. A higher amount goes
+   * to the named order only if all of it fits. Otherwise the excess stays unapplied, and the
+   * payment's refunds and disputes are assigned anew, since they may be of that excess.
+   */
+  void correct(
+      LockedReceipt receipt,
+      Payment unconfirmed,
+      Payment report,
+      Order namedOrder,
+      Arrival arrival) {
+    long excessMinor = report.amountMinor() - unconfirmed.amountMinor();
+    boolean fits =
+        excessMinor <= 0
+            || (namedOrder != null
+                && unconfirmed.isAppliedTo(namedOrder.id())
+                && excessMinor <= namedOrder.amounts().collectibleMinor());
+    long keptMinor = fits ? report.amountMinor() : unconfirmed.amountMinor();
+    Decision decision =
+        Decision.byProvider(report.provider(), "It is the money that was reported before.");
+    merge(receipt, unconfirmed, report, keptMinor, decision, arrival);
+    Receipt assigned =
+        ReversalAssignment.assignAfterChange(receipt.lastBooked(), receipt.current());
+    Predicate<Reversal> isDoubtful =
+        reversal ->
+            !fits && reversal.takesMoney() && reversal.shares().containsKey(unconfirmed.id());
+    bookkeeper.book(receipt, ReversalAssignment.assignAnew(assigned, isDoubtful), arrival);
+  }
+
+  /**
+   * Makes one payment of two rows of a receipt that are the same money. The caller books the
+   * receipt.
+   *
+   * @param kept stays, with its order
+   * @param duplicate is dismissed; it must be on no order
+   * @param keptMinor the new amount of the row that stays; the rest of the duplicate's amount stays
+   *     unapplied
+   */
+  public void merge(
+      LockedReceipt receipt,
+      Payment kept,
+      Payment duplicate,
+      long keptMinor,
+      Decision decision,
+      Arrival arrival) {
+    if (duplicate.status() == Payment.Status.REFUNDED) {
+      duplicate.reopen();
+    }
+    // The daily totals count a payment that came from another receipt in place of its duplicate.
+    duplicate.settleAs(receipt.hasAbsorbed(kept.id()) ? kept : null, decision, StoredInstant.now());
+    if (duplicate.amountMinor() > keptMinor) {
+      receipt.addShare(
+          duplicate, kept.relatedOrderId(), duplicate.amountMinor() - keptMinor, Payment.REMAINDER);
+    }
+    long changeMinor = keptMinor - kept.amountMinor();
+    kept.correctAmount(keptMinor);
+    if (kept.mayBeUnconfirmed() && !duplicate.isUnconfirmed()) {
+      kept.setConfirmation(PaymentConfirmation.MERGED);
+    }
+    Stream.of(kept.relatedOrderId(), duplicate.relatedOrderId())
+        .distinct()
+        .flatMap(id -> orders.lock(id).stream())
+        .forEach(
+            related -> history.noted(related, "payments-merged", duplicate, keptMinor, arrival));
+    Order order = orders.lock(kept.orderId()).orElse(null);
+    if (order != null) {
+      order.add(changeMinor, 0);
+      if (changeMinor != 0) {
+        history.noted(order, "payment-corrected", kept, changeMinor, arrival);
+      }
+      bookkeeper.refreshBalance(order, receipt.current());
+      bookkeeper.settleIfNothingDue(order);
+    }
+  }
+}

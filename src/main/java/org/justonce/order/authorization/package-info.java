@@ -1,2 +1,0 @@
-/** Money that providers hold on customers' cards. Only the services in {@code order} change it. */
-package org.justonce.order.authorization;

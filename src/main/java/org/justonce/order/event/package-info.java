@@ -1,0 +1,2 @@
+/** The ids of order events, and their queue for outbound webhooks. */
+package org.justonce.order.event;

@@ -1,4 +1,0 @@
-package org.justonce.order.value;
-
-/** A CDI event that wakes a provider's background work once the transaction has committed. */
-public record ProviderWorkDue(String provider) {}

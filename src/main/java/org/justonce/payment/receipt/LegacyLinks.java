@@ -1,0 +1,96 @@
+package org.justonce.payment.receipt;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.justonce.application.json.Nfc;
+import org.justonce.payment.Payment;
+import org.justonce.platform.Database;
+
+/**
+ * Reads the links between rows that have no ids for them. Release 1.1.0 linked all rows by
+ * reference: a further row of the receipt {@code R} is stored as {@code R#share-2} or {@code
+ * provider:R}. A refund or dispute that arrives before its payment also has only the reference,
+ * until the payment is booked.
+ */
+public final class LegacyLinks {
+
+  /** The value of {@code money_back.linked_as} in a row whose links are up to date. */
+  static final String LINKED_AS =
+      "state || COALESCE(order_id, '') || CAST(amount_minor AS CHAR(20))";
+
+  /** Selects the other rows of {@code money_back}. It matches a partial index. */
+  public static final String IS_UNLINKED = "NULLIF(" + LINKED_AS + ", linked_as) IS NOT NULL";
+
+  private LegacyLinks() {}
+
+  /**
+   * Returns the two SQL conditions that join a refund or dispute to its payment: by id, and by
+   * reference if the row has no id. Use each in a query of its own, because an OR keeps the
+   * database from using its indexes.
+   */
+  public static List<String> joins(String payment, String reversal) {
+    return List.of(
+        "%s.id = %s.payment_id".formatted(payment, reversal),
+        // COALESCE keeps the database off the index of payment_id, which is all null after an
+        // upgrade.
+        "COALESCE(%s.payment_id, '') = '' AND %s"
+            .formatted(reversal, hasSameReference(payment, reversal)));
+  }
+
+  /**
+   * Returns SQL for a value of a refund's or dispute's payment, which the value calls {@code its}.
+   */
+  public static String ofPayment(String value, String reversal) {
+    return joins("its", reversal).stream()
+        .map(join -> "(SELECT %s FROM payment its WHERE %s)".formatted(value, join))
+        .collect(Collectors.joining(", ", "COALESCE(", ")"));
+  }
+
+  public static String hasSameReference(String payment, String reversal) {
+    return "%1$s.provider = %2$s.provider AND %1$s.provider_ref = %2$s.provider_ref"
+        .formatted(payment, reversal);
+  }
+
+  /** The id of the payment row with this provider and reference. */
+  public static Optional<String> paymentIdOf(Database database, String provider, String reference) {
+    return byReference(new ReceiptRows(database), "provider_ref", provider, reference).stream()
+        .map(Payment::id)
+        .findFirst();
+  }
+
+  /** The row from which an unlinked row was derived; empty for a receipt's first row. */
+  static List<Payment> originOf(ReceiptRows rows, Payment row) {
+    return row.isShare()
+        ? byReference(rows, "provider_ref", row.provider(), row.reportedRef())
+        : rows.where("settled_as = ? AND provider_ref IS NOT NULL", row.id());
+  }
+
+  /** The unlinked rows that were derived from a row, directly or not. */
+  static List<Payment> derivedFrom(ReceiptRows rows, Payment origin) {
+    List<Payment> children = new ArrayList<>();
+    if (origin.isReadable() && !origin.isShare()) {
+      children.addAll(
+          byReference(
+              rows, "receipt_id IS NULL AND shared_ref", origin.provider(), origin.providerRef()));
+    }
+    if (origin.isReadable() && origin.settledAsId() != null) {
+      children.addAll(rows.where("id = ? AND receipt_id IS NULL", origin.settledAsId()));
+    }
+    return children.stream()
+        .flatMap(child -> Stream.concat(Stream.of(child), derivedFrom(rows, child).stream()))
+        .toList();
+  }
+
+  private static List<Payment> byReference(
+      ReceiptRows rows, String column, String provider, String reference) {
+    List<String> forms = Nfc.storedForms(reference);
+    return rows.where(
+        column + " IN (?, ?) AND provider = ?",
+        forms.get(0),
+        forms.get(forms.size() - 1),
+        provider);
+  }
+}

@@ -1,0 +1,231 @@
+package org.justonce.payment.receipt;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.justonce.payment.Arrival;
+import org.justonce.payment.Decision;
+import org.justonce.payment.Door;
+import org.justonce.payment.Payment;
+import org.justonce.payment.PaymentConfirmation;
+import org.justonce.payment.PaymentFact;
+import org.justonce.payment.PaymentStore;
+import org.justonce.payment.ResolutionAction;
+import org.justonce.payment.reversal.PaymentReversal;
+import org.justonce.payment.reversal.PaymentReversalFact;
+import org.justonce.payment.reversal.PaymentReversalStore;
+import org.justonce.payment.reversal.RefundStatus;
+import org.justonce.platform.Database;
+import org.justonce.platform.StoredInstant;
+
+/**
+ * A receipt that this transaction has locked and loaded. A command changes the receipt through this
+ * object, which writes each change and remembers it, so that nothing is loaded twice. The command
+ * then hands it to the bookkeeper of the package {@code order}.
+ */
+public final class LockedReceipt {
+
+  private final PaymentStore payments;
+  private final PaymentReversalStore reversals;
+  private final Database database;
+  private final StoredReceipt stored;
+  private final Set<String> absorbedIds = new HashSet<>();
+  private Receipt lastBooked;
+
+  LockedReceipt(ReceiptStore store, StoredReceipt stored) {
+    this.payments = store.payments();
+    this.reversals = store.reversals();
+    this.database = store.database();
+    this.stored = stored;
+    this.lastBooked = stored.toReceipt();
+  }
+
+  public String id() {
+    return lastBooked.id();
+  }
+
+  /** The receipt with all changes so far. */
+  public Receipt current() {
+    return stored.toReceipt();
+  }
+
+  /** The receipt as it was loaded, or as it was last booked. */
+  public Receipt lastBooked() {
+    return lastBooked;
+  }
+
+  /** All payment rows, including dismissed ones. To change one, get it from {@link #payment}. */
+  public List<Payment> rows() {
+    return List.copyOf(stored.rows);
+  }
+
+  /** One of the rows, for reading. */
+  public Payment row(String paymentId) {
+    return stored.row(paymentId).orElseThrow();
+  }
+
+  public boolean contains(String paymentId) {
+    return stored.row(paymentId).isPresent();
+  }
+
+  /** Locks one of the rows, and returns its entity. Changes to it show in {@link #current}. */
+  public Payment payment(String paymentId) {
+    Payment entity = payments.lock(paymentId);
+    stored.rows.set(stored.rows.indexOf(row(paymentId)), entity);
+    return entity;
+  }
+
+  /** Adds a provider's further report under a reference of this receipt, as unapplied. */
+  public Payment addFurtherReport(PaymentFact report, Arrival arrival) {
+    Payment row = Payment.furtherReport(id(), report, arrival.door());
+    return insert(row, payments.soleTenant(report.provider()), arrival.rawEvent());
+  }
+
+  /** Adds an unapplied share of one of this receipt's payments. The order's id may be null. */
+  public Payment addShare(Payment original, String orderId, long amountMinor, String reason) {
+    Payment share = original.newShare(stored.rows.get(0), orderId, amountMinor, reason);
+    return insert(share, original.tenant(), null);
+  }
+
+  private Payment insert(Payment row, String tenant, String event) {
+    long earlierRows =
+        stored.rows.stream()
+            .filter(other -> other.isShare() && other.provider().equals(row.provider()))
+            .filter(other -> other.reportedRef().equals(row.reportedRef()))
+            .count();
+    return add(payments.insertFurther(row, earlierRows, tenant, event));
+  }
+
+  /** Adds a copy of a payment with the reference {@code provider:reference}, on this order. */
+  public Payment addRenamedCopy(Payment original, String orderId, Instant now) {
+    PaymentFact renamed = original.factFor(orderId).withNamedReference();
+    payments.tryInsertApplied(renamed, Door.OPERATOR, now);
+    Payment copy = payments.lock(payments.find(renamed).orElseThrow().id());
+    copy.setConfirmation(
+        original.isUnconfirmed() ? PaymentConfirmation.OPEN : PaymentConfirmation.CONFIRMED);
+    copy.setReceiptId(id());
+    return add(copy);
+  }
+
+  private Payment add(Payment row) {
+    stored.rows.add(row);
+    return row;
+  }
+
+  /** Takes over all rows of another receipt, which must not be used afterwards. */
+  public void absorb(LockedReceipt other) {
+    stored.rows.addAll(other.stored.rows);
+    stored.reversals.putAll(other.stored.reversals);
+    stored.requests.putAll(other.stored.requests);
+    stored.pendingRefunds.addAll(other.stored.pendingRefunds);
+    other.stored.rows.forEach(row -> absorbedIds.add(row.id()));
+    linkRows();
+    lastBooked = current();
+  }
+
+  /** Whether the row has come from another receipt, by {@link #absorb}. */
+  public boolean hasAbsorbed(String paymentId) {
+    return absorbedIds.contains(paymentId);
+  }
+
+  /** Stores the receipt's id in those of its further rows that lack it. */
+  public void linkRows() {
+    for (Payment row : rows()) {
+      if (!row.id().equals(id()) && !id().equals(row.receiptId())) {
+        payment(row.id()).setReceiptId(id());
+      }
+    }
+  }
+
+  /** Adds a refund or dispute, and returns its id; empty if another transaction was first. */
+  public Optional<String> tryAddReversal(PaymentReversalFact report, Instant now) {
+    Optional<String> reversalId = reversals.tryAdd(report, null, id(), now);
+    reversalId.ifPresent(added -> stored.put(Reversal.reported(added, report, id(), now)));
+    return reversalId;
+  }
+
+  /** Applies a later report of a reversal; returns whether its state or amount has changed. */
+  public boolean updateReversal(PaymentReversal reversal, PaymentReversalFact report) {
+    boolean hasChanged = reversal.update(report);
+    stored.put(stored.reversals.get(reversal.id()).updatedBy(reversal.toFact()));
+    return hasChanged;
+  }
+
+  /** Deletes a refund or dispute that has no shares. */
+  public void deleteReversal(Reversal reversal) {
+    database.execute("DELETE FROM money_back WHERE id = ?", reversal.id());
+    stored.reversals.remove(reversal.id());
+    if (reversal.isRefund()) {
+      reversals.deletePending(reversal.provider(), reversal.reference());
+      stored.pendingRefunds.removeIf(
+          pending ->
+              pending.provider().equals(reversal.provider())
+                  && pending.report().refundRef().equals(reversal.reference()));
+    }
+  }
+
+  /** Reads the refunds and disputes again, for a caller that may have deleted a hold's release. */
+  public void reloadReversals() {
+    payments.flush();
+    stored.reversals.clear();
+    new ReceiptReader(database, stored.rows).reversals().forEach(stored::put);
+  }
+
+  /** Records that the provider has begun a refund of this row; false if that was known. */
+  public boolean addPendingRefund(PaymentReversalFact report, String paymentId) {
+    PaymentFact money = report.payment();
+    RefundStatus status = report.change().refundStatus();
+    ReportedRefund refund =
+        new ReportedRefund(report.reference(), report.refundId(), money.amountMinor(), status);
+    return reversals.addPending(report, paymentId)
+        && stored.pendingRefunds.add(
+            new Receipt.PendingRefund(refund, money.provider(), paymentId));
+  }
+
+  /** Remembers a new or changed refund request, unless it is another receipt's. */
+  public void noteRequest(RequestedRefund request) {
+    if (contains(request.partId())) {
+      stored.requests.put(request.id(), request);
+    }
+  }
+
+  /**
+   * Stores the shares that the refunds and disputes have in this version of the receipt.
+   *
+   * @return the reversals that have changed, each with the amounts that its orders include so far
+   */
+  public List<Reversal> saveShares(Receipt assigned) {
+    payments.flush();
+    List<Reversal> changed = assigned.unbookedReversals();
+    changed.forEach(reversal -> stored.put(new ReversalShares(database).save(assigned, reversal)));
+    lastBooked = current();
+    return changed;
+  }
+
+  /**
+   * Ends the wait of unapplied money that has all gone back, and lets it wait again if some has
+   * returned. An operator's note of a refund stays.
+   *
+   * @return the payments that wait again
+   */
+  public List<Payment> updateStatuses() {
+    Receipt receipt = current();
+    List<Payment> reopened = new ArrayList<>();
+    for (ReceiptPart part : receipt.parts()) {
+      Payment row = row(part.id());
+      if (row.status() == Payment.Status.UNAPPLIED && receipt.isReturned(part)) {
+        Decision decision = Decision.byProvider(row.provider(), "The provider has told of it.");
+        payment(part.id()).end(ResolutionAction.REFUND, decision, StoredInstant.now());
+      } else if (row.status() == Payment.Status.REFUNDED
+          && part.use() == ReceiptPart.Use.UNALLOCATED
+          && !receipt.isReturned(part)) {
+        payment(part.id()).reopen();
+        reopened.add(row);
+      }
+    }
+    return reopened;
+  }
+}

@@ -1,0 +1,149 @@
+package org.justonce.payment.receipt;
+
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.justonce.payment.Door;
+import org.justonce.payment.Payment;
+import org.justonce.payment.PaymentFact;
+import org.justonce.payment.PaymentStore;
+import org.justonce.payment.receipt.OrderReceipts.Allocation;
+import org.justonce.payment.receipt.OrderReceipts.UnmatchedReversal;
+import org.justonce.payment.reversal.PaymentReversalStore;
+import org.justonce.platform.Database;
+import org.justonce.platform.Identifiers;
+import org.justonce.platform.NodeSingleton;
+import org.justonce.platform.SqlQuery;
+
+/**
+ * Loads and locks receipts, in a fixed number of queries however many parts they have.
+ *
+ * <p>Transaction: the caller's. Its pending changes are written first. Reads wait for no lock, so a
+ * decision needs {@link #lock}.
+ */
+@NodeSingleton
+public record ReceiptStore(
+    PaymentStore payments, PaymentReversalStore reversals, Database database) {
+
+  /** What must be locked to change a payment's receipt: its orders, and then its first row. */
+  public record LockTargets(String paymentId, String receiptId, List<String> orderIds) {}
+
+  @Inject
+  public ReceiptStore {}
+
+  /** Loads the receipt of a payment, which must exist. */
+  public Receipt read(String paymentId) {
+    payments.flush();
+    return new ReceiptReader(database, new ReceiptRows(database).of(paymentId)).read().toReceipt();
+  }
+
+  /** Finds the lock targets in one query; empty for an unknown payment. */
+  public Optional<LockTargets> lockTargetsOf(String paymentId) {
+    if (!Identifiers.isWellFormed(paymentId)) {
+      return Optional.empty();
+    }
+    payments.flush();
+    String select =
+        "SELECT COALESCE(p.receipt_id, p.id), COALESCE(r.order_id, r.claimed_order_id, '') FROM payment p, payment r WHERE p.id = ? AND r.%s = COALESCE(p.receipt_id, p.id)";
+    List<Map.Entry<String, String>> found =
+        database.readWithoutWaiting(
+            select.formatted("id") + " UNION ALL " + select.formatted("receipt_id"),
+            row -> Map.entry(row.getString(1), row.getString(2)),
+            paymentId,
+            paymentId);
+    List<String> orderIds =
+        found.stream().map(Map.Entry::getValue).filter(Identifiers::isWellFormed).toList();
+    return found.stream()
+        .findFirst()
+        .map(any -> new LockTargets(paymentId, any.getKey(), orderIds));
+  }
+
+  /** Locks the receipt's first row, and loads the receipt. The caller has locked the orders. */
+  public LockedReceipt lock(LockTargets targets) {
+    payments.lock(targets.receiptId());
+    List<Payment> current = new ReceiptRows(database).of(targets.paymentId());
+    if (!current.get(0).id().equals(targets.receiptId())) {
+      // A concurrent merge has moved the payment to another receipt, or 1.1.0 has left it unlinked.
+      return lock(new LockTargets(targets.paymentId(), current.get(0).id(), targets.orderIds()));
+    }
+    StoredReceipt stored = new ReceiptReader(database, current).read();
+    LockedReceipt receipt = new LockedReceipt(this, stored);
+    // A report that does not see the payment yet changes its reversal without the receipt's lock.
+    List<String> unlinkedIds =
+        stored.reversals.values().stream()
+            .filter(reversal -> !reversal.isSaved())
+            .map(Reversal::id)
+            .toList();
+    if (!unlinkedIds.isEmpty()) {
+      unlinkedIds.forEach(
+          id ->
+              database.lock(
+                  new SqlQuery<>("SELECT id FROM money_back WHERE id = ?", row -> true), id));
+      receipt.reloadReversals();
+    }
+    return receipt;
+  }
+
+  /** Loads the money behind an order. The receipts that are given are not loaded again. */
+  public OrderReceipts ofOrder(String orderId, Receipt... loaded) {
+    payments.flush();
+    Map<String, Receipt> byPartId = new HashMap<>();
+    Consumer<Receipt> remember =
+        receipt -> receipt.parts().forEach(part -> byPartId.put(part.id(), receipt));
+    List.of(loaded).forEach(remember);
+    List<Allocation> allocations = new ArrayList<>();
+    for (Payment row : new ReceiptRows(database).where("order_id = ?", orderId)) {
+      Receipt receipt = byPartId.containsKey(row.id()) ? byPartId.get(row.id()) : read(row.id());
+      remember.accept(receipt);
+      receipt.part(row.id()).ifPresent(part -> allocations.add(new Allocation(receipt, part)));
+    }
+    String sql =
+        "SELECT id, provider, state, amount_minor FROM money_back WHERE order_id = ? AND state NOT IN ('FAILED', 'WON')";
+    List<UnmatchedReversal> unmatched =
+        new ArrayList<>(database.readWithoutWaiting(sql, UnmatchedReversal::read, orderId));
+    allocations.forEach(
+        each -> unmatched.removeIf(other -> each.receipt().reversal(other.id()).isPresent()));
+    return new OrderReceipts(allocations, unmatched);
+  }
+
+  /** The id of the row with the fact's provider and reference. It loads no entity. */
+  public Optional<String> paymentIdOf(PaymentFact fact) {
+    return LegacyLinks.paymentIdOf(database, fact.provider(), fact.providerRef());
+  }
+
+  /** The id of a payment row of the reversal's receipt; empty if either is unknown. */
+  public Optional<String> paymentOfReversal(String reversalId) {
+    String sql =
+        "SELECT %s FROM money_back b WHERE b.id = ?"
+            .formatted(LegacyLinks.ofPayment("its.id", "b"));
+    return Identifiers.isWellFormed(reversalId)
+        ? database.readWithoutWaiting(sql, row -> row.getString(1), reversalId).stream()
+            .filter(Objects::nonNull)
+            .findFirst()
+        : Optional.empty();
+  }
+
+  /**
+   * Whether a provider's report is recorded already: as the row that has its reference, or as a
+   * further report.
+   */
+  public boolean isRecorded(Payment withReference, PaymentFact report) {
+    if (withReference.isRepeatedBy(report)) {
+      return true;
+    }
+    payments.flush();
+    return new ReceiptRows(database)
+        .of(withReference.id()).stream()
+            .filter(
+                row ->
+                    row.isShare()
+                        && row.door() != Door.OPERATOR
+                        && row.reportedRef().equals(report.providerRef()))
+            .anyMatch(row -> payments.find(row.id()).orElseThrow().isRepeatedBy(report));
+  }
+}

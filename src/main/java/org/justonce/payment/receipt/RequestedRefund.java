@@ -1,0 +1,36 @@
+package org.justonce.payment.receipt;
+
+import java.time.Instant;
+
+/**
+ * A refund that a shop or an operator has requested from one part of a receipt.
+ *
+ * @param refundRef the provider's id of the refund; null until it is known
+ * @param requestedBy the operator; null for a shop
+ */
+public record RequestedRefund(
+    String id,
+    String partId,
+    String provider,
+    long amountMinor,
+    Instant requestedAt,
+    boolean isPending,
+    boolean wasSent,
+    String refundRef,
+    String requestedBy) {
+
+  /** Whether a report with these ids, ours and the provider's, is of this refund. */
+  public boolean isReportedAs(String refundId, String reference) {
+    return id.equals(refundId) || reference.equals(refundRef);
+  }
+
+  /** Whether only the provider's outstanding response can tell if the report is of this refund. */
+  boolean mayBeReportedAs(Reversal reversal) {
+    return isPending
+        && wasSent
+        && refundRef == null
+        && reversal.isRefund()
+        && reversal.refundId() == null
+        && reversal.amountMinor() == amountMinor;
+  }
+}

@@ -1,0 +1,103 @@
+package org.justonce.payment.receipt;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.justonce.payment.Payment;
+import org.justonce.payment.PaymentConfirmation;
+import org.justonce.payment.receipt.Receipt.PendingRefund;
+
+/**
+ * The rows of one receipt as the database has them. {@link LockedReceipt} keeps them up to date
+ * while it changes them.
+ */
+final class StoredReceipt {
+
+  /** The payment rows, of which the first gives the receipt its id, provider and reference. */
+  final List<Payment> rows;
+
+  /** By id. A share may lie on a row that no longer holds money. */
+  final Map<String, Reversal> reversals = new TreeMap<>();
+
+  final Map<String, RequestedRefund> requests = new TreeMap<>();
+  final List<PendingRefund> pendingRefunds;
+
+  /** The first row's confirmation as it was stored, and as its hold's status corrects it. */
+  private final PaymentConfirmation storedConfirmation;
+
+  private final PaymentConfirmation confirmationByHold;
+
+  StoredReceipt(
+      List<Payment> rows,
+      PaymentConfirmation confirmationByHold,
+      List<Reversal> reversals,
+      List<RequestedRefund> requests,
+      List<PendingRefund> pendingRefunds) {
+    this.rows = new ArrayList<>(rows);
+    this.storedConfirmation = rows.get(0).confirmation();
+    this.confirmationByHold = confirmationByHold;
+    this.pendingRefunds = new ArrayList<>(pendingRefunds);
+    reversals.forEach(this::put);
+    requests.forEach(request -> this.requests.put(request.id(), request));
+  }
+
+  void put(Reversal reversal) {
+    reversals.put(reversal.id(), reversal);
+  }
+
+  Optional<Payment> row(String paymentId) {
+    return rows.stream().filter(row -> row.id().equals(paymentId)).findFirst();
+  }
+
+  Receipt toReceipt() {
+    Payment first = rows.get(0);
+    List<ReceiptPart> parts =
+        rows.stream()
+            .filter(row -> row.isReadable() && row.status() != Payment.Status.DISMISSED)
+            .sorted(
+                Comparator.comparing((Payment row) -> !row.equals(first))
+                    .thenComparing(Payment::recordedAt)
+                    .thenComparing(Payment::id))
+            .map(
+                row ->
+                    ReceiptPart.of(
+                        row,
+                        first,
+                        row.confirmation() == storedConfirmation
+                            ? confirmationByHold
+                            : row.confirmation()))
+            .toList();
+    return new Receipt(
+        first.id(),
+        first.provider(),
+        first.providerRef(),
+        first.currency(),
+        parts,
+        reversals.values().stream().map(reversal -> reversal.withoutLapsedShares(parts)).toList(),
+        List.copyOf(requests.values()),
+        pendingRefunds.stream()
+            .filter(pending -> !hasEnded(pending))
+            .map(this::onRowWithMoney)
+            .toList());
+  }
+
+  /**
+   * After a merge, the receipt's other provider may be the one that reports the refund's result.
+   */
+  private boolean hasEnded(PendingRefund pending) {
+    return reversals.values().stream()
+        .anyMatch(
+            reversal ->
+                reversal.isRefund() && reversal.reference().equals(pending.report().refundRef()));
+  }
+
+  private PendingRefund onRowWithMoney(PendingRefund pending) {
+    return new PendingRefund(
+        pending.report(),
+        pending.provider(),
+        row(pending.partId()).map(Payment::settledAsId).orElse(pending.partId()));
+  }
+}

@@ -1,0 +1,30 @@
+package org.justonce.refund;
+
+import java.util.List;
+import org.justonce.application.Refusal;
+import org.justonce.order.plan.Plan;
+
+/** The result of a refund command. A refund has one part for each payment that it draws on. */
+public sealed interface RefundResult {
+
+  /** The command took effect. A new refund is sent to its provider after the commit. */
+  public record Accepted(List<Refund> parts) implements RefundResult {
+    public Accepted(Refund refund) {
+      this(List.of(refund));
+    }
+  }
+
+  /** The same command had already taken effect, and nothing was changed. */
+  public record Repeated(List<Refund> parts) implements RefundResult {
+    public Repeated(Refund refund) {
+      this(List.of(refund));
+    }
+  }
+
+  /** The command was rejected, and nothing was changed. */
+  record Refused(Refusal refusal) implements RefundResult, Refusal.Result {}
+
+  static Plan<RefundResult> rejected(Refusal refusal) {
+    return Plan.rejected(refusal, Refused::new);
+  }
+}

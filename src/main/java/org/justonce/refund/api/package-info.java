@@ -1,0 +1,2 @@
+/** The shop's REST resource for refunds. */
+package org.justonce.refund.api;

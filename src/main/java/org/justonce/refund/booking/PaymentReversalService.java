@@ -1,0 +1,347 @@
+package org.justonce.refund.booking;
+
+import static org.justonce.refund.booking.PaymentReversalResult.AMOUNT_MISMATCH;
+import static org.justonce.refund.booking.PaymentReversalResult.DUPLICATE_REFUND;
+import static org.justonce.refund.booking.PaymentReversalResult.RECORDED;
+import static org.justonce.refund.booking.PaymentReversalResult.UNMATCHED;
+
+import jakarta.inject.Inject;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import org.justonce.order.HistoryNote;
+import org.justonce.order.Order;
+import org.justonce.order.OrderHistory;
+import org.justonce.order.OrderStore;
+import org.justonce.order.ReceiptBookkeeper;
+import org.justonce.order.ReceiptBookkeeper.Report;
+import org.justonce.order.ReceiptLocks;
+import org.justonce.payment.Arrival;
+import org.justonce.payment.Payment;
+import org.justonce.payment.PaymentFact;
+import org.justonce.payment.PaymentStore;
+import org.justonce.payment.receipt.LockedReceipt;
+import org.justonce.payment.receipt.Receipt;
+import org.justonce.payment.receipt.ReceiptPart;
+import org.justonce.payment.receipt.ReceiptPart.Use;
+import org.justonce.payment.receipt.Reversal;
+import org.justonce.payment.receipt.ReversalAssignment;
+import org.justonce.payment.reversal.PaymentReversal;
+import org.justonce.payment.reversal.PaymentReversalFact;
+import org.justonce.payment.reversal.PaymentReversalFact.Change;
+import org.justonce.payment.reversal.PaymentReversalFact.State;
+import org.justonce.payment.reversal.PaymentReversalStore;
+import org.justonce.platform.Database;
+import org.justonce.platform.NodeSingleton;
+import org.justonce.platform.StoredInstant;
+import org.justonce.refund.Refund;
+import org.justonce.refund.RefundStore;
+
+/**
+ * Books the refunds and disputes that providers report. They do not change the order's status,
+ * because the shop decides what happens to the goods.
+ */
+@NodeSingleton
+public record PaymentReversalService(
+    OrderStore orders,
+    PaymentStore payments,
+    ReceiptLocks locks,
+    ReceiptBookkeeper bookkeeper,
+    PaymentReversalStore reversals,
+    RefundStore refunds,
+    OrderHistory history,
+    Database database) {
+
+  @Inject
+  public PaymentReversalService {}
+
+  /**
+   * Applies a report once, however often and in whatever order reports arrive. It belongs to its
+   * payment's receipt, where {@link ReversalAssignment} finds the orders. Until the payment is
+   * known, it is booked on the order that it names.
+   *
+   * <p>Transaction: the caller's. Concurrent reports are applied one after the other.
+   *
+   * @return anything but {@link PaymentReversalResult#RECORDED} when an operator must review it,
+   *     for example when the report is about an unapplied payment and does not resolve it
+   */
+  public PaymentReversalResult record(PaymentReversalFact fact, Arrival arrival) {
+    database.connect();
+    PaymentFact money = fact.payment();
+    Optional<Payment> payment = payments.find(money);
+    if (payment.isEmpty()) {
+      // The payment may arrive while this waits for its order.
+      orders.lock(money.orderId());
+      payment = payments.find(money);
+    }
+    return payment.isPresent()
+        ? recordOnReceipt(fact, payment.get().id(), arrival)
+        : recordWithoutPayment(fact, arrival);
+  }
+
+  private PaymentReversalResult recordOnReceipt(
+      PaymentReversalFact fact, String paymentId, Arrival arrival) {
+    PaymentFact money = fact.payment();
+    LockedReceipt receipt = locks.lock(paymentId, money.orderId()).orElseThrow();
+    Receipt before = receipt.current();
+    if (!fact.change().isDispute()
+        && !before.currency().equals(money.currency())
+        && before.partsIn(money.currency()).isEmpty()) {
+      return UNMATCHED;
+    }
+    // After a database restore, a retried refund has its old id but may use another payment.
+    boolean namesRefundOfOtherReceipt =
+        fact.refundId() != null
+            && before.request(fact.refundId()).isEmpty()
+            && refunds.find(fact.refundId()).isPresent();
+    PaymentReversalFact own = namesRefundOfOtherReceipt ? fact.withRefundId(null) : fact;
+    MatchedReport report = match(MatchedReport.underKnownProvider(own, before));
+    if (report.hasAmountMismatch() || report.contradictsFailure()) {
+      return report.hasAmountMismatch() ? AMOUNT_MISMATCH : UNMATCHED;
+    }
+    Optional<Order> relatedOrder = orders.lock(before.onlyOrderId().orElse(money.orderId()));
+    PaymentReversalResult result =
+        fact.change().isBooked()
+            ? book(report, receipt, paymentId, relatedOrder, arrival)
+            : recordPending(
+                report, relatedOrder, arrival, () -> addPending(report, receipt, paymentId));
+    if (report.isDuplicateRefund(receipt.current())) {
+      return DUPLICATE_REFUND;
+    }
+    return receipt.row(paymentId).isOfOtherApplication() ? RECORDED : result;
+  }
+
+  private MatchedReport match(PaymentReversalFact fact) {
+    Optional<Refund> request = fact.change().isDispute() ? Optional.empty() : refunds.findFor(fact);
+    return new MatchedReport(fact, reversals.find(fact), request);
+  }
+
+  /** Records a pending refund or a bank's pre-dispute inquiry, neither of which has moved money. */
+  private PaymentReversalResult recordPending(
+      MatchedReport report,
+      Optional<Order> relatedOrder,
+      Arrival arrival,
+      BooleanSupplier storePendingRefund) {
+    boolean isInquiry = report.fact().change().isDispute();
+    HistoryNote note = HistoryNote.of(report.fact(), arrival);
+    if (isInquiry || (report.booked().isEmpty() && storePendingRefund.getAsBoolean())) {
+      relatedOrder
+          .filter(order -> !history.has(order.id(), note))
+          .ifPresent(order -> history.noted(order.id(), note));
+    }
+    report
+        .request()
+        .filter(refund -> refund.isPending() && refund.refundRef() == null)
+        .ifPresent(refund -> refund.recordRefundRef(report.fact().reference()));
+    return recordedIf(!isInquiry || relatedOrder.isPresent());
+  }
+
+  /** The row also gets its part's reference, by which a node of 1.2.0 finds that part. */
+  private static boolean addPending(
+      MatchedReport report, LockedReceipt receipt, String namedPaymentId) {
+    PaymentReversalFact fact = report.fact();
+    Receipt current = receipt.current();
+    Optional<ReceiptPart> part = report.partIn(current);
+    return receipt.addPendingRefund(
+        part.filter(any -> current.provider().equals(fact.payment().provider()))
+            .map(own -> fact.withPayment(current.provider(), own.bookedRef()))
+            .orElse(fact),
+        part.map(ReceiptPart::id).orElse(namedPaymentId));
+  }
+
+  private PaymentReversalResult book(
+      MatchedReport matched,
+      LockedReceipt receipt,
+      String namedPaymentId,
+      Optional<Order> relatedOrder,
+      Arrival arrival) {
+    PaymentReversalFact fact = matched.fact();
+    Receipt before = receipt.current();
+    MatchedReport report =
+        linkToOperatorsRefund(matched, operatorsRefundsOf(before, fact.payment()));
+    Optional<Reversal> earlier =
+        report.booked().flatMap(reversal -> before.reversal(reversal.id()));
+    if (report.booked().isPresent() && earlier.isEmpty()) {
+      recordAcrossReceipts(report, receipt, namedPaymentId, arrival);
+      return UNMATCHED;
+    }
+    if (earlier.isEmpty() && report.mayRepeatOtherProvider(before)) {
+      if (!fact.change().isDispute()) {
+        reversals.deletePending(fact.payment().provider(), fact.reference());
+      }
+      return UNMATCHED;
+    }
+
+    Instant now = StoredInstant.now();
+    Optional<PaymentReversal> booked = report.booked();
+    Optional<String> changedId =
+        booked.isEmpty()
+            ? receipt.tryAddReversal(fact, now)
+            : booked.filter(old -> receipt.updateReversal(old, fact)).map(PaymentReversal::id);
+    if (changedId.isPresent()) {
+      report.request().ifPresent(refund -> refund.applyResult(fact, now));
+    }
+    report.request().ifPresent(refund -> refund.copyTo(receipt));
+    if (changedId.isEmpty()) {
+      // The report may have given the provider's id to a refund that an operator recorded.
+      if (earlier.filter(reversal -> !reversal.reference().equals(fact.reference())).isPresent()) {
+        orders.journal().recordReceipt(receipt, arrival);
+      }
+      return earlier.map(reversal -> resultOf(reversal, before, before)).orElse(UNMATCHED);
+    }
+
+    Receipt after = ReversalAssignment.assignReported(receipt.current(), changedId.get(), earlier);
+    bookkeeper.book(receipt, after, new Report(changedId.get(), fact, arrival));
+    Reversal assigned = after.reversal(changedId.get()).orElseThrow();
+    if (after.sharesByOrder(assigned).isEmpty() && after.partsIn(assigned.currency()).size() <= 1) {
+      relatedOrder.ifPresent(order -> history.noted(order.id(), HistoryNote.of(fact, arrival)));
+    }
+    return resultOf(assigned, before, after);
+  }
+
+  /**
+   * The refunds that an operator has recorded without the provider's id, and that the report may be
+   * of. They have our id instead.
+   */
+  private static List<Reversal> operatorsRefundsOf(Receipt receipt, PaymentFact money) {
+    return receipt.reversals().stream()
+        .filter(refund -> receipt.request(refund.reference()).isPresent())
+        .filter(refund -> refund.amountMinor() == money.amountMinor())
+        .filter(refund -> !receipt.namesOtherAllocation(money.orderId(), refund.reference()))
+        .toList();
+  }
+
+  /**
+   * Gives the provider's id to an operator's refund. That is the one with our id in the report or,
+   * without such an id, the first candidate.
+   */
+  private MatchedReport linkToOperatorsRefund(MatchedReport report, List<Reversal> candidates) {
+    PaymentReversalFact fact = report.fact();
+    if (report.booked().isPresent()) {
+      return report;
+    }
+    boolean isUnrequestedRefund = fact.change() == Change.REFUNDED && report.request().isEmpty();
+    Optional<PaymentReversal> recorded =
+        fact.refundId() != null
+            ? reversals.find(fact.payment().provider(), fact.refundId())
+            : candidates.stream()
+                .filter(any -> isUnrequestedRefund)
+                .findFirst()
+                .map(refund -> reversals.get(refund.id()));
+    Optional<Refund> itsRequest = recorded.flatMap(refund -> refunds.find(refund.reference()));
+    itsRequest.ifPresent(refund -> refund.recordRefundRef(fact.reference()));
+    recorded.ifPresent(refund -> refund.setReference(fact.reference()));
+    return new MatchedReport(fact, recorded, report.request().or(() -> itsRequest));
+  }
+
+  /**
+   * Handles a report whose refund is booked on another receipt, as when a restore has undone a
+   * merge. The refund then limits both receipts.
+   */
+  private void recordAcrossReceipts(
+      MatchedReport report, LockedReceipt named, String namedPaymentId, Arrival arrival) {
+    Receipt receipt = named.current();
+    String orderId = report.request().map(Refund::orderId).orElse(null);
+    if (report.fact().change() == Change.REFUNDED) {
+      named.addPendingRefund(report.fact(), namedPaymentId);
+    } else if (receipt.unallocatedMinor() > 0 || receipt.allocationOf(orderId).isPresent()) {
+      failRefundOfUnconfirmed(report, arrival);
+    }
+  }
+
+  /**
+   * An unconfirmed payment's reference may be wrong, so the failure of its refund may name another
+   * payment.
+   */
+  private void failRefundOfUnconfirmed(MatchedReport report, Arrival arrival) {
+    String paymentId = report.request().map(Refund::paymentId).orElse(null);
+    if (paymentId != null && report.booked().isPresent()) {
+      LockedReceipt receipt = locks.lock(paymentId);
+      boolean hasRefund = receipt.current().reversal(report.booked().get().id()).isPresent();
+      if (hasRefund && receipt.row(paymentId).mayBeUnconfirmed()) {
+        book(report, receipt, paymentId, Optional.empty(), arrival);
+      }
+    }
+  }
+
+  private PaymentReversalResult recordWithoutPayment(PaymentReversalFact fact, Arrival arrival) {
+    Optional<Order> namedOrder = orders.lock(fact.payment().orderId());
+    MatchedReport report = match(fact);
+    if (report.hasAmountMismatch() || report.contradictsFailure()) {
+      return report.hasAmountMismatch() ? AMOUNT_MISMATCH : UNMATCHED;
+    }
+    return fact.change().isBooked()
+        ? bookWithoutPayment(linkToOperatorsRefund(report, List.of()), namedOrder, arrival)
+        : recordPending(report, namedOrder, arrival, () -> reversals.addPending(fact, null));
+  }
+
+  private PaymentReversalResult bookWithoutPayment(
+      MatchedReport report, Optional<Order> namedOrder, Arrival arrival) {
+    PaymentReversalFact fact = report.fact();
+    Optional<PaymentReversal> known = report.booked();
+    // One that was reported before its order existed stays without it until the payment is known.
+    boolean waitsForPayment =
+        known.filter(reversal -> reversal.isUnassignedOf(fact.payment())).isPresent();
+    Optional<Order> order =
+        namedOrder.filter(
+            named -> !waitsForPayment && named.currency().equals(fact.payment().currency()));
+    String orderId = order.map(Order::id).orElse(null);
+    if (known.filter(reversal -> !reversal.isBookedOn(orderId)).isPresent()) {
+      if (namedOrder.isEmpty() && fact.change() == Change.REFUND_FAILED) {
+        failRefundOfUnconfirmed(report, arrival);
+      }
+      return UNMATCHED;
+    }
+    Instant now = StoredInstant.now();
+    if (known.isPresent()
+        ? known.get().update(fact)
+        : reversals.tryAdd(fact, orderId, null, now).isPresent()) {
+      report.request().ifPresent(refund -> refund.applyResult(fact, now));
+      if (order.isPresent()) {
+        bookkeeper.updateBalance(order.get());
+        orders.appendReversalEvent(
+            order.get(),
+            report.request().map(refund -> fact.withRefundId(refund.id())).orElse(fact),
+            known.map(PaymentReversal::earlierOccurrences).orElse(0),
+            now);
+      }
+      namedOrder.ifPresent(named -> history.noted(named.id(), HistoryNote.of(fact, arrival), now));
+    }
+    reversals
+        .find(fact)
+        .ifPresent(saved -> orders.journal().recordUnlinkedReversal(saved.id(), arrival));
+    return recordedIf(order.isPresent());
+  }
+
+  /** Says whether an operator must review a booked refund or dispute. */
+  private static PaymentReversalResult resultOf(Reversal reversal, Receipt before, Receipt after) {
+    List<ReceiptPart> parts =
+        after.parts().stream().filter(part -> reversal.shares().containsKey(part.id())).toList();
+    if (after.partsIn(reversal.currency()).isEmpty()) {
+      return recordedIf(after.onlyOrderId().isPresent());
+    }
+    if (reversal.unassignedMinor() > 0) {
+      return recordedIf(ReversalAssignment.awaitsResponse(after, reversal));
+    }
+    if (after.sharesByOrder(reversal).isEmpty()) {
+      // No order hears of it, so an operator does, unless unapplied money stops or starts waiting.
+      Predicate<ReceiptPart> isMarked = part -> part.use() == Use.MARKED_REFUNDED;
+      Predicate<ReceiptPart> waitsAgain =
+          part -> reversal.isRefund() && before.isReturned(part) && !isMarked.test(part);
+      boolean isDone = reversal.state() == State.DONE;
+      return recordedIf(
+          parts.stream().allMatch(isDone ? isMarked.or(after::isReturned) : waitsAgain));
+    }
+    // A dispute may exceed the refundable amount.
+    return reversal.isRefund()
+            && parts.stream().anyMatch(part -> after.reversedMinor(part) > part.amountMinor())
+        ? AMOUNT_MISMATCH
+        : RECORDED;
+  }
+
+  private static PaymentReversalResult recordedIf(boolean isRecorded) {
+    return isRecorded ? RECORDED : UNMATCHED;
+  }
+}

@@ -1,0 +1,105 @@
+package org.justonce.refund.request;
+
+import jakarta.enterprise.event.Event;
+import jakarta.inject.Inject;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.justonce.application.Refusal;
+import org.justonce.order.OrderStore;
+import org.justonce.order.ProviderWorkDue;
+import org.justonce.order.ReceiptLocks;
+import org.justonce.order.plan.Plan;
+import org.justonce.payment.Decision;
+import org.justonce.payment.Payment;
+import org.justonce.payment.PaymentProblem;
+import org.justonce.payment.PaymentStore;
+import org.justonce.payment.ResolutionAction;
+import org.justonce.payment.receipt.LockedReceipt;
+import org.justonce.payment.receipt.Receipt;
+import org.justonce.payment.receipt.Refundable;
+import org.justonce.payment.receipt.RequestedRefund;
+import org.justonce.payment.reversal.RefundStatus;
+import org.justonce.platform.NodeSingleton;
+import org.justonce.refund.Refund;
+import org.justonce.refund.RefundOrder;
+import org.justonce.refund.RefundPart;
+import org.justonce.refund.RefundResult;
+import org.justonce.refund.RefundStore;
+
+/** Refunds payments that pay no order, on an operator's decision. Transaction: the caller's. */
+@NodeSingleton
+public record UnappliedRefundService(
+    OrderStore orders,
+    PaymentStore payments,
+    ReceiptLocks locks,
+    RefundStore refunds,
+    Event<ProviderWorkDue> workDue) {
+
+  @Inject
+  public UnappliedRefundService {}
+
+  /**
+   * Plans a refund of all that is left of an unapplied payment. A repeated request gets that
+   * refund, unless it has failed. The whole payment is at risk, since winning a dispute makes more
+   * of it refundable.
+   *
+   * <p>Rejected: 404 {@code payment-not-found}; 409 {@code payment-state-conflict}.
+   */
+  public Plan<RefundResult> plan(String paymentId, Decision decision) {
+    LockedReceipt locked = locks.lock(paymentId, null).orElse(null);
+    if (locked == null) {
+      return RefundResult.rejected(PaymentProblem.notFound(paymentId));
+    }
+    Payment payment = locked.payment(paymentId);
+    if (!payment.isReadable() || payment.isOfOtherApplication()) {
+      return conflict(
+          payment.isReadable()
+              ? "The payment belongs to another application."
+              : "The payment's data is unreadable.");
+    }
+    if (payments.isBookedAtOtherProvider(payment)) {
+      return conflict("Another provider on the same account has this payment.");
+    }
+    Receipt receipt = locked.current();
+    Refundable refundable =
+        receipt.part(paymentId).map(receipt::refundable).orElse(Refundable.NOTHING);
+    long amountMinor = refundable.refundableMinor();
+    Optional<Refund> lastRefund =
+        receipt.requests().stream()
+            .filter(request -> paymentId.equals(request.partId()))
+            .flatMap(request -> refunds.find(request.id()).stream())
+            .filter(refund -> refund.orderId() == null && !refund.is(RefundStatus.FAILED))
+            .max(Comparator.comparing(Refund::requestedAt));
+    if (lastRefund.isPresent() && amountMinor == 0) {
+      return Plan.repeated(() -> new RefundResult.Repeated(lastRefund.get()));
+    }
+    Optional<Refusal> rejection =
+        payment.refusalTo(ResolutionAction.REFUND).or(receipt::refusalWhileUnassigned);
+    if (rejection.isPresent()) {
+      return RefundResult.rejected(rejection.get());
+    }
+    if (amountMinor == 0) {
+      return conflict("All of the payment is disputed, refunded or being refunded.");
+    }
+    String id =
+        RefundIds.of(
+            refundable,
+            receipt.requests().stream().map(RequestedRefund::id).toList(),
+            receipt.reportedRefunds());
+    RefundPart part = new RefundPart(id, refundable, amountMinor, Optional.empty());
+    RefundOrder command = new RefundOrder(amountMinor, decision.note(), null, List.of());
+    Refund refund = new Refund(id, part, null, payment.currency(), command, decision.operator());
+    return Plan.of(
+        orders.riskOfOutflow(payment, payment.amountMinor()),
+        () -> {
+          refunds.add(refund);
+          workDue.fire(new ProviderWorkDue(refund.provider()));
+          return new RefundResult.Accepted(refund);
+        });
+  }
+
+  private static Plan<RefundResult> conflict(String detail) {
+    return RefundResult.rejected(PaymentProblem.conflict(detail));
+  }
+}

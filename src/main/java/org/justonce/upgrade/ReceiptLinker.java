@@ -1,0 +1,78 @@
+package org.justonce.upgrade;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.transaction.Transactional;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.justonce.order.ReceiptBookkeeper;
+import org.justonce.order.ReceiptLocks;
+import org.justonce.payment.Arrival;
+import org.justonce.payment.receipt.LegacyLinks;
+import org.justonce.payment.receipt.LockedReceipt;
+import org.justonce.payment.receipt.RequestedRefund;
+import org.justonce.payment.receipt.ReversalAssignment;
+import org.justonce.platform.Database;
+
+/**
+ * Gives ids to the rows that release 1.1.0 or earlier linked by reference, and to a refund or
+ * dispute that was reported at the same moment as its payment. Transaction: a new one for each
+ * call.
+ */
+@ApplicationScoped
+@Transactional(Transactional.TxType.REQUIRES_NEW)
+public class ReceiptLinker {
+
+  /** Each row's payment is looked up, because a join could read all payments. */
+  private static final String PAYMENTS_OF_ROWS =
+      "SELECT %1$s FROM %%s b WHERE %%s AND %1$s IS NOT NULL"
+          .formatted(
+              "(SELECT p.id FROM payment p WHERE " + LegacyLinks.hasSameReference("p", "b") + ")");
+
+  private static final List<String> UNLINKED =
+      List.of(
+          "SELECT id FROM payment WHERE shared_ref IS NOT NULL AND receipt_id IS NULL",
+          "SELECT e.settled_as FROM payment e WHERE e.settled_as IS NOT NULL AND e.provider_ref IS NOT NULL AND (SELECT s.receipt_id FROM payment s WHERE s.id = e.settled_as) IS NULL",
+          // Without the sort order, PostgreSQL scans the table instead of the partial index.
+          PAYMENTS_OF_ROWS.formatted("money_back", LegacyLinks.IS_UNLINKED) + " ORDER BY b.id",
+          PAYMENTS_OF_ROWS.formatted("refund", "payment_id IS NULL AND amount_minor > 0"));
+
+  private ReceiptLocks locks;
+  private ReceiptBookkeeper bookkeeper;
+  private Database database;
+
+  /** For the container. */
+  public ReceiptLinker() {}
+
+  @Inject
+  public ReceiptLinker(ReceiptLocks locks, ReceiptBookkeeper bookkeeper, Database database) {
+    this.locks = locks;
+    this.bookkeeper = bookkeeper;
+    this.database = database;
+  }
+
+  /** Finds payments whose receipts have unlinked rows, up to the limit for each kind of row. */
+  public List<String> findUnlinked(int limit) {
+    String firstRows = " FETCH FIRST " + limit + " ROWS ONLY";
+    Set<String> ids = new LinkedHashSet<>();
+    for (String sql : UNLINKED) {
+      ids.addAll(database.readWithoutWaiting(sql + firstRows, row -> row.getString(1)));
+    }
+    return List.copyOf(ids);
+  }
+
+  /**
+   * Links the payment's receipt. A refund or dispute whose part is unclear is left to an operator.
+   */
+  public void link(String paymentId) {
+    LockedReceipt receipt = locks.lock(paymentId);
+    receipt.linkRows();
+    for (RequestedRefund request : receipt.current().requests()) {
+      database.execute(
+          "UPDATE refund SET payment_id = ? WHERE id = ?", request.partId(), request.id());
+    }
+    bookkeeper.book(
+        receipt, ReversalAssignment.assignUnlinked(receipt.current()), Arrival.byNobody());
+  }
+}
