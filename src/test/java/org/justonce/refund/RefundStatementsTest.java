@@ -37,12 +37,11 @@ class RefundStatementsTest extends MoneyFixture {
     assertThat(shop.services.eventTypes(order)).endsWith("order.refunded", "order.refund-failed");
     List<Cost> costs =
         List.of(ofRequest, ofLookup, ofRestoreCheck, ofAttempt, ofResponse, ofWebhook, ofFailure);
-    System.out.println("COSTS " + costs);
     assertThat(costs).map(Cost::receiptLoads).containsExactly(1L, 0L, 1L, 1L, 1L, 1L, 1L);
     assertThat(costs).map(Cost::bookings).containsExactly(0L, 0L, 0L, 0L, 1L, 0L, 1L);
     // Each order of the receipt is locked by a statement of its own.
     assertThat(costs)
-        .allSatisfy(cost -> assertThat(cost.statements()).isLessThanOrEqualTo(45 + shares));
+        .allSatisfy(cost -> assertThat(cost.statements()).isLessThanOrEqualTo(36 + shares));
   }
 
   /** A load reads the receipt's pending refunds once, and a booking its journal entries. */
