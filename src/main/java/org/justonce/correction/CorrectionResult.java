@@ -16,7 +16,12 @@ public sealed interface CorrectionResult {
   /** The correction was rejected, and nothing was changed. */
   record Refused(Refusal refusal) implements CorrectionResult, Refusal.Result {}
 
-  /** At risk are the money that the correction is about, and each change of a write-off. */
+  /**
+   * Plans a correction. Its amount, plus each change of a write-off, is compared with the approval
+   * threshold.
+   *
+   * @param amountMinor 0 for a mere write-off, which then shows the amount that it writes off
+   */
   static Plan<CorrectionResult> planned(
       List<OrderEffect> effects, long amountMinor, String currency, Runnable change) {
     long atRiskMinor =

@@ -60,7 +60,7 @@ public record CorrectionService(
   @Inject
   public CorrectionService {}
 
-  /** A correction that concerns no order is filed under the tenant of all its payments. */
+  /** If the correction concerns no order, its approval belongs to the tenant of its payments. */
   public Plan<CorrectionResult> plan(Correction correction, Decision decision) {
     Plan<CorrectionResult> plan = planByKind(correction, decision);
     return plan.risk()
@@ -70,9 +70,9 @@ public record CorrectionService(
   }
 
   private String tenantOf(Correction correction) {
-    String otherId =
-        correction instanceof Correction.Merge merge ? merge.paymentId() : correction.targetId();
-    Optional<String> tenant = payments.find(correction.targetId()).map(Payment::tenant);
+    String id = receipts.paymentOfReversal(correction.targetId()).orElse(correction.targetId());
+    String otherId = correction instanceof Correction.Merge merge ? merge.paymentId() : id;
+    Optional<String> tenant = payments.find(id).map(Payment::tenant);
     return tenant.equals(payments.find(otherId).map(Payment::tenant)) ? tenant.orElse(null) : null;
   }
 
@@ -101,16 +101,15 @@ public record CorrectionService(
     if (target.isEmpty() && payment.isReadable() && payment.isResolvedBy(ResolutionAction.REFUND)) {
       return planReopening(receipt, payment, decision);
     }
-    if (target
-        .map(Order::id)
-        .map(payment::isAppliedTo)
-        .orElse(payment.refusalTo(ResolutionAction.APPLY).isEmpty())) {
+    boolean isUnapplied = payment.status() == Payment.Status.UNAPPLIED;
+    if (target.map(order -> payment.isAppliedTo(order.id())).orElse(isUnapplied)) {
       return move.rule() == AmountRule.ACCEPT_DIFFERENCE
               && target.filter(order -> order.dueMinor() > 0).isPresent()
           ? conflict(
               "The payment is a part payment of this order already. Write off the rest instead.")
           : repeated();
     }
+    // The row says that the money was held, and the receipt whether it is still not captured.
     if (payment.orderId() == null
         || (payment.confirmation() == PaymentConfirmation.HELD
             && receipt.current().parts().get(0).confirmation() == PaymentConfirmation.HELD)) {
@@ -140,7 +139,7 @@ public record CorrectionService(
         });
   }
 
-  /** Takes back an operator's note of a refund, so that the money waits again. */
+  /** Takes back an operator's "marked as refunded", so that the payment is unapplied again. */
   private Plan<CorrectionResult> planReopening(
       LockedReceipt locked, Payment payment, Decision decision) {
     Receipt receipt = locked.current();

@@ -50,8 +50,8 @@ public record PaymentMerges(
   public PaymentMerges {}
 
   /**
-   * An unconfirmed payment is kept rather than a provider's report. Of two of a kind, the one that
-   * pays an order is kept.
+   * An unconfirmed payment is kept rather than a provider's report. If both or neither are
+   * confirmed, the one that pays an order is kept.
    */
   Plan<CorrectionResult> plan(Correction.Merge merge, Decision decision) {
     List<String> ids = List.of(merge.targetId(), merge.paymentId());
@@ -69,9 +69,9 @@ public record PaymentMerges(
       return conflict(
           "Only two readable payments of this application, in one currency, can be the same money.");
     }
-    boolean isOfOneKind = target.mayBeUnconfirmed() == other.mayBeUnconfirmed();
+    boolean isEquallyConfirmed = target.mayBeUnconfirmed() == other.mayBeUnconfirmed();
     boolean keepsTarget =
-        isOfOneKind
+        isEquallyConfirmed
             ? target.orderId() != null && other.orderId() == null
             : target.mayBeUnconfirmed();
     return keepsTarget
@@ -107,14 +107,14 @@ public record PaymentMerges(
           "Both providers have reported a refund or dispute that may be the same, and could count twice.");
     }
     Optional<Order> order = orders.lock(kept.orderId());
-    // A pending refund of an unconfirmed payment keeps its key, and may need the provider's
-    // reference to end.
-    boolean keepsRefunds =
+    // A pending refund usually blocks a merge. That of an unconfirmed payment does not, because it
+    // may need the provider's real reference in order to succeed.
+    boolean allowsPendingRefund =
         isConfirmation
             && ofKept.provider().equals(ofDuplicate.provider())
             && ofKept.unassignedMinor() == 0;
     Optional<Refusal> ofKeptRefunds =
-        ofKept.refusalToUse(kept.id()).filter(any -> !isOneReceipt && !keepsRefunds);
+        ofKept.refusalToUse(kept.id()).filter(any -> !isOneReceipt && !allowsPendingRefund);
     Optional<Refusal> ofProvider =
         order.flatMap(paid -> providerTenants.rejectionFor(ofDuplicate.provider(), paid.tenant()));
     Optional<Refusal> rejection =
@@ -127,9 +127,10 @@ public record PaymentMerges(
     Set<OrderEffect> effects = new LinkedHashSet<>();
     orders.lock(kept.relatedOrderId()).ifPresent(own -> effects.add(own.effectOf(changeMinor, 0)));
     effects.addAll(allocations.effectsOfUnapplying(duplicate));
-    // Refunds go to the provider and reference of the duplicate, unless the two payments are of a
-    // kind.
-    boolean keepsProvider = !isConfirmation && !isOneReceipt && ofDuplicate.parts().size() == 1;
+    // The surviving receipt has the provider and reference to which later refunds are sent. It is
+    // the duplicate's if that confirms the kept payment, or has further parts.
+    boolean keptReceiptSurvives =
+        !isConfirmation && !isOneReceipt && ofDuplicate.parts().size() == 1;
     return planned(
         List.copyOf(effects),
         Math.max(kept.amountMinor(), duplicate.amountMinor()),
@@ -141,13 +142,14 @@ public record PaymentMerges(
             bookkeeper.remove(merged, copy, arrival);
           }
           allocations.unapply(duplicate, decision);
-          if (keepsProvider) {
-            // The events that take refunds from the duplicate's order must still name its provider.
+          if (keptReceiptSurvives) {
+            // This is booked before the merge, so that the events for the duplicate's order still
+            // name its provider.
             bookkeeper.book(merged, arrival);
             merged = receipts.get(kept.id());
           }
           if (!isOneReceipt) {
-            merged.absorb(receipts.get((keepsProvider ? duplicate : kept).id()));
+            merged.absorb(receipts.get((keptReceiptSurvives ? duplicate : kept).id()));
           }
           unconfirmedPayments.merge(merged, kept, duplicate, keptMinor, decision, arrival);
           bookkeeper.book(merged, arrival);

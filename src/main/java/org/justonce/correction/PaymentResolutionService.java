@@ -47,7 +47,7 @@ import org.justonce.platform.StoredInstant;
 @NodeSingleton
 public record PaymentResolutionService(
     OrderStore orders,
-    OrderService settlement,
+    OrderService orderService,
     PaymentStore payments,
     ReceiptLocks locks,
     Allocations allocations,
@@ -119,8 +119,9 @@ public record PaymentResolutionService(
   }
 
   /**
-   * Plans applying a readable payment. An accepted difference is at risk, and so is the whole
-   * payment unless its provider reported it for this order.
+   * Plans applying a readable payment. What only the operator asserts counts towards the approval
+   * threshold ("at risk"): an accepted difference, or the whole payment unless its provider has
+   * reported it for this order.
    */
   Plan<ResolutionResult> planAllocation(
       LockedReceipt locked,
@@ -152,16 +153,16 @@ public record PaymentResolutionService(
           });
     }
     OrderEffect effect = order.effectOf(part.amountMinor(), rule);
-    boolean isVerified =
+    boolean isReportedForOrder =
         order.id().equals(payment.namedOrderId())
             && payment.door() != Door.OPERATOR
             && !payment.isShare()
             && !Payment.ALLOCATION_REVERSED.equals(payment.reason());
-    long verifiedMinor = isVerified ? receipt.refundableMinor(part) : 0;
+    long reportedMinor = isReportedForOrder ? receipt.refundableMinor(part) : 0;
     boolean settlesOrder = requestedRule == AmountRule.ACCEPT_DIFFERENCE || reversedMinor > 0;
     long creditedMinor = settlesOrder ? effect.outstandingMinor() : part.amountMinor();
-    long differenceMinor = Math.abs(creditedMinor - verifiedMinor);
-    long atRiskMinor = Math.max(differenceMinor, isVerified ? 0 : part.amountMinor());
+    long differenceMinor = Math.abs(creditedMinor - reportedMinor);
+    long atRiskMinor = Math.max(differenceMinor, isReportedForOrder ? 0 : part.amountMinor());
     return Plan.of(
         order.riskOf(effect, part.amountMinor(), atRiskMinor),
         () -> {
@@ -174,7 +175,7 @@ public record PaymentResolutionService(
   private Plan<ResolutionResult> planReplacement(
       Payment unreadable, Order order, PaymentFact fact, AmountRule rule, Decision decision) {
     Plan<PaymentResult> payment =
-        settlement.planPayment(
+        orderService.planPayment(
             fact,
             rule,
             rule == AmountRule.ACCEPT_DIFFERENCE
@@ -199,7 +200,7 @@ public record PaymentResolutionService(
   }
 
   /**
-   * Plans the note that an unapplied payment was refunded elsewhere, or that it was no money.
+   * Plans marking an unapplied payment as refunded elsewhere, or dismissing it as no money.
    *
    * <p>Rejected: 404 {@code payment-not-found}; 409 {@code payment-state-conflict}.
    *

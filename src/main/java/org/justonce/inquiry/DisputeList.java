@@ -33,7 +33,7 @@ public class DisputeList {
       """
       SELECT id, told_at, provider, back_ref, COALESCE(order_id, CASE WHEN unassigned_minor IS NULL THEN %s END),
         %%s, currency, state, due_by, reason FROM money_back"""
-          .formatted(LegacyLinks.ofPayment("its.order_id", "money_back"));
+          .formatted(LegacyLinks.ofPayment("pay.order_id", "money_back"));
 
   private static final int MAX_PER_ORDER = 100;
 

@@ -103,7 +103,7 @@ public record Allocations(
 
   /**
    * Describes a planned call of {@link #unapply}. The order of an unapplied payment does not
-   * change, but the decision counts towards its limit.
+   * change, but the decision counts towards its approval threshold.
    */
   public List<OrderEffect> effectsOfUnapplying(Payment payment) {
     return orders.lock(payment.relatedOrderId()).stream()
@@ -122,7 +122,7 @@ public record Allocations(
     paid.ifPresent(order -> reverse(payment, order, Payment.ALLOCATION_REVERSED, arrival));
   }
 
-  /** Takes a payment from its order, and with it the order's write-off, which relied on it. */
+  /** Takes a payment from its order. The order's write-off relied on it, and is undone too. */
   public void reverse(Payment payment, Order order, String reason, Arrival arrival) {
     payment.unapply(reason);
     order.add(-payment.amountMinor(), -order.amounts().writtenOffMinor());
@@ -141,7 +141,7 @@ public record Allocations(
     writeOff(order, Math.min(order.owedMinor(), uncapturedMinor), Arrival.byNobody());
   }
 
-  /** Gives up an amount that the order is due or owed. */
+  /** Gives up an amount that is still outstanding on the order. */
   public void writeOff(Order order, long amountMinor, Arrival arrival) {
     if (amountMinor > 0) {
       order.add(0, amountMinor);

@@ -46,6 +46,6 @@ public enum AttemptOutcome {
     return result.map(
         applied -> APPLIED,
         paid -> ALREADY_PAID,
-        refused -> door.keepsRefused() ? UNAPPLIED : REFUSED);
+        refused -> door.isFromProvider() ? UNAPPLIED : REFUSED);
   }
 }

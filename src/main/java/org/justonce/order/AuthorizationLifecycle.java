@@ -123,7 +123,7 @@ record AuthorizationLifecycle(
   /** Rejects a reported payment that is only an uncaptured hold. */
   Optional<Refusal> rejectIfUncaptured(Order order, PaymentFact fact, Door channel) {
     return holdsOf(order).stream()
-        .filter(hold -> !channel.keepsRefused() && !hold.is(AuthorizationStatus.CAPTURED))
+        .filter(hold -> !channel.isFromProvider() && !hold.is(AuthorizationStatus.CAPTURED))
         .filter(hold -> hold.status().isActive() ? hold.isMeantBy(fact) : hold.matches(fact))
         .filter(hold -> channel != Door.OPERATOR || !hold.isCaptureSent())
         .findFirst()
@@ -143,7 +143,7 @@ record AuthorizationLifecycle(
 
   /** Marks and returns the hold that a provider's report of a payment captures; null for none. */
   PaymentAuthorization recordCapture(Order order, PaymentFact fact, Door channel) {
-    List<PaymentAuthorization> holds = channel.keepsRefused() ? holdsOf(order) : List.of();
+    List<PaymentAuthorization> holds = channel.isFromProvider() ? holdsOf(order) : List.of();
     Optional<PaymentAuthorization> found =
         holds.stream().filter(hold -> hold.matches(fact)).findFirst();
     found.ifPresent(hold -> markCaptured(order, hold, fact));

@@ -335,7 +335,7 @@ public class Order {
     return effectOf(paymentMinor, amounts().writeOffFor(paymentMinor, rule));
   }
 
-  /** The risk of an operator's decision that concerns only this order. */
+  /** What counts towards the approval threshold in a decision about only this order. */
   public MoneyAtRisk riskOf(OrderEffect effect, long amountMinor, long atRiskMinor) {
     return MoneyAtRisk.onOrders(List.of(effect), amountMinor, atRiskMinor, currency());
   }

@@ -142,7 +142,7 @@ class OrderPlacement {
 
   /** One whose time is over expires within seconds, and then makes room; nobody should pay it. */
   private Draft placedBefore(PlaceOrder command, Order order) {
-    if (orders.isAboutToExpire(order, StoredInstant.now())) {
+    if (orders.isDueForExpiry(order, StoredInstant.now())) {
       return refuse(
           CommonProblem.BUSY, "The order with this reference is about to expire. Try again.");
     }

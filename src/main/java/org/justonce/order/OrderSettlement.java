@@ -85,19 +85,21 @@ record OrderSettlement(
       return result;
     }
 
-    // Unapplied money under this reference may be this order's.
+    // If the reference is that of an unapplied payment, the order may be able to take it over.
     Optional<LockedReceipt> waiting = lockWaitingPayment(attempt, caseIfNew, verdict);
     if (waiting.isPresent()) {
       return applyWaitingPayment(attempt, waiting.get(), verdict.payment().id());
     }
-    if (arrival.door().keepsRefused()) {
+    if (arrival.door().isFromProvider()) {
       result = keepReport(attempt, caseIfNew, result);
     }
     history.attempted(order.id(), fact, arrival, result, StoredInstant.now());
     return result;
   }
 
-  /** The result of each case. Only the first changes anything. */
+  /**
+   * The result of each case. If it is a rejection, {@link #settle} still keeps a provider's money.
+   */
   private PaymentResult decide(Attempt attempt, Verdict verdict) {
     Order order = attempt.order();
     PaymentFact fact = attempt.fact();
@@ -110,7 +112,7 @@ record OrderSettlement(
       case WRONG_STATE -> new Refused(order.stateConflict());
       case WRONG_AMOUNT -> new Refused(order.amountMismatch());
       case REPEATED_WITH_OTHER_AMOUNT ->
-          channel.keepsRefused()
+          channel.isFromProvider()
               ? alreadyPaid(order, verdict, order.amountMismatch())
               : new Refused(order.amountMismatch());
       case WRONG_PROVIDER ->
@@ -220,7 +222,7 @@ record OrderSettlement(
         hold == null ? Optional.empty() : holds.findUnconfirmedPayment(order, hold);
     PaymentResult kept = unapplied.keep(fact, order, result, paidByHold, attempt.arrival());
     if (kept instanceof Refused && caseIfNew != PaymentCase.NEW_AND_FITTING) {
-      unapplied.confirmDiscarded(
+      unapplied.rejectIfDiscardedBefore(
           fact, ((Refused) decide(attempt, new Verdict(caseIfNew, null, false))).refusal());
     }
     if (paidByHold.isPresent() && attempt.isPartialCapture()) {
@@ -230,7 +232,10 @@ record OrderSettlement(
     return kept;
   }
 
-  /** Plans an operator's payment. Its amount, and any write-off, rest on the operator's word. */
+  /**
+   * Plans an operator's payment. Its amount, and any write-off, count towards the approval
+   * threshold.
+   */
   Plan<PaymentResult> plan(
       Order order,
       PaymentFact fact,

@@ -44,7 +44,7 @@ public record OrderStore(
     PaymentStore payments,
     MetadataIndex index,
     Outbox outbox,
-    WebhookEventQueue audience,
+    WebhookEventQueue webhooks,
     Database database,
     PostponedChanges postponed) {
 
@@ -162,8 +162,8 @@ public record OrderStore(
   }
 
   /**
-   * The risk of money leaving an unapplied payment. It counts for the order that the payment was
-   * meant for, which this locks.
+   * What counts towards the approval threshold when money leaves an unapplied payment. It adds to
+   * the sum of the order that the payment was meant for, which this locks.
    */
   public MoneyAtRisk riskOfOutflow(Payment payment, long amountMinor) {
     Optional<Order> order = lock(payment.intendedOrderId());
@@ -245,9 +245,10 @@ public record OrderStore(
   }
 
   /**
-   * Appends the event of a change to a refund or dispute, once. As with {@code order.paid}, its id
-   * is derived from the order's first attempt. The attempt's own id is used instead if a node of
-   * 1.1.0 has used it already, or if another attempt has had the same refund or dispute.
+   * Appends the event of a change to a refund or dispute, once. An order that is placed again under
+   * its reference is a further "attempt", and the event's id is derived from the first attempt, so
+   * that it is the same after a database restore. The order's own id is used instead if release
+   * 1.1.0 has used it already, or if another attempt has had this event.
    *
    * @param recurrence how often the same change has happened to that refund or dispute before
    */
@@ -258,17 +259,19 @@ public record OrderStore(
     String sharedId = EventIds.of(OrderIds.firstAttempt(order.id()), type, fact, recurrence);
     boolean needsOwnId =
         !ownId.equals(sharedId)
-            && (isStored(order, ownId) || !List.of(order.id()).containsAll(streamOf(sharedId)));
+            && (isStored(order, ownId)
+                || !List.of(order.id()).containsAll(orderIdsWithEvent(sharedId)));
     appendEventOnce(
         order, OrderEvent.ofReversal(needsOwnId ? ownId : sharedId, order, fact, occurredAt));
   }
 
   private boolean isStored(Order order, String eventId) {
-    return !streamOf(eventId).isEmpty() || audience.hasDelivery(database, order.id(), eventId);
+    return !orderIdsWithEvent(eventId).isEmpty()
+        || webhooks.hasDelivery(database, order.id(), eventId);
   }
 
   /** The id of the order that has this event in the outbox; empty if none has. */
-  private List<String> streamOf(String eventId) {
+  private List<String> orderIdsWithEvent(String eventId) {
     String sql = "SELECT stream FROM outbox WHERE id = ?";
     return database.readWithoutWaiting(sql, row -> row.getString(1), eventId);
   }
@@ -285,7 +288,7 @@ public record OrderStore(
                 event.occurredAt(),
                 event.data())
             .withWellFormedPayload();
-    return List.of(outbox.appending(numbered), audience.enqueueStatement(order.tenant(), numbered));
+    return List.of(outbox.appending(numbered), webhooks.enqueueStatement(order.tenant(), numbered));
   }
 
   /** Writes pending changes, so that the database rejects them now rather than at the commit. */
@@ -294,7 +297,7 @@ public record OrderStore(
   }
 
   /** Whether the order is past its expiry, and no database recovery has suspended expiry. */
-  boolean isAboutToExpire(Order order, Instant now) {
+  boolean isDueForExpiry(Order order, Instant now) {
     return order.isPastExpiry(now)
         && order.createdAt().isAfter(new Recoveries(database).expirySuspendedUpTo());
   }

@@ -36,7 +36,7 @@ public sealed interface PaymentResult {
     return map(
         applied -> PaymentOutcome.APPLIED,
         paid -> PaymentOutcome.ALREADY_PAID,
-        refused -> door.keepsRefused() ? PaymentOutcome.UNAPPLIED : PaymentOutcome.CONFLICT);
+        refused -> door.isFromProvider() ? PaymentOutcome.UNAPPLIED : PaymentOutcome.CONFLICT);
   }
 
   /**

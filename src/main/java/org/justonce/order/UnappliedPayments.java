@@ -23,9 +23,10 @@ import org.justonce.platform.StoredInstant;
 
 /**
  * Keeps the money that a provider has reported and that no order takes, for an operator. It also
- * says when an order may still take such a payment over.
+ * says when an order may take such a payment over.
  *
- * <p>Transaction: the caller's.
+ * <p>A "discarded" payment comes from a dead letter that an operator has discarded. Its data may be
+ * wrong, so it is kept unapplied until its sender reports it again. Transaction: the caller's.
  */
 @NodeSingleton
 public record UnappliedPayments(
@@ -42,13 +43,15 @@ public record UnappliedPayments(
   public UnappliedPayments {}
 
   /**
-   * Keeps a provider's report that was not applied, unless it is recorded already.
+   * Keeps a provider's report that was not applied. Under a new reference, it becomes an unapplied
+   * payment. Under a known one, it confirms or corrects that payment, or waits beside it.
    *
    * @param order null if the report names no existing order
-   * @param paidByHold the unconfirmed payment that a shop has reported for the hold that this
-   *     report captures
-   * @return the given result, unless the report has turned out to be money that pays its order
-   *     already
+   * @param result what the order has said to the report
+   * @param paidByHold a shop's unconfirmed payment of the hold that this report captures; the two
+   *     are merged
+   * @return "already paid" if the report has corrected a payment of the order; "reference used" if
+   *     it waits beside another payment; otherwise the given result
    */
   PaymentResult keep(
       PaymentFact fact,
@@ -106,10 +109,10 @@ public record UnappliedPayments(
   PaymentResult rejectUnknownOrder(PaymentFact fact, Arrival arrival) {
     PaymentResult.Refused rejected =
         new PaymentResult.Refused(OrderProblem.notFound(fact.orderId()));
-    if (!arrival.door().keepsRefused()) {
+    if (!arrival.door().isFromProvider()) {
       return rejected;
     }
-    confirmDiscarded(fact, rejected.refusal());
+    rejectIfDiscardedBefore(fact, rejected.refusal());
     return keep(fact, null, rejected, Optional.empty(), arrival);
   }
 
@@ -147,7 +150,7 @@ public record UnappliedPayments(
    *
    * @return whether it was dismissed, so that the other provider can book it
    */
-  public boolean tryHandOver(PaymentFact recorded, String otherProvider) {
+  public boolean tryDismissForOtherProvider(PaymentFact recorded, String otherProvider) {
     String id = receipts.paymentIdOf(recorded).orElseThrow();
     LockedReceipt receipt = locks.lock(id, recorded.orderId()).orElseThrow();
     Payment payment = receipt.payment(id);
@@ -181,11 +184,11 @@ public record UnappliedPayments(
   }
 
   /**
-   * Notes that a provider has repeated a discarded message's payment, and why that is rejected. Its
-   * amount is now certain, so a further report under its reference is other money.
+   * If the report repeats a discarded payment, that payment gets the reason of this rejection. It
+   * is then an ordinary unapplied payment, whose amount a later report can no longer correct.
    */
-  void confirmDiscarded(PaymentFact report, Refusal rejection) {
-    Predicate<Payment> isRepeated = row -> row.awaitsResending() && row.isRepeatedBy(report);
+  void rejectIfDiscardedBefore(PaymentFact report, Refusal rejection) {
+    Predicate<Payment> isRepeated = row -> row.isDiscarded() && row.isRepeatedBy(report);
     payments
         .find(report)
         .filter(isRepeated)
@@ -196,13 +199,13 @@ public record UnappliedPayments(
 
   /**
    * Whether a provider's report of a payment is recorded already, applied or not. If a shop or an
-   * operator has recorded it, it is now confirmed. The capture of a payment that was only held is
-   * news, and so is a discarded message's payment.
+   * operator has recorded it, it is now confirmed. A payment that was only held, or was discarded,
+   * counts as not recorded.
    */
   public boolean confirmIfRecorded(PaymentFact fact) {
     return payments
         .find(fact)
-        .filter(row -> row.confirmation() != PaymentConfirmation.HELD && !row.awaitsResending())
+        .filter(row -> row.confirmation() != PaymentConfirmation.HELD && !row.isDiscarded())
         .filter(row -> unconfirmed.confirmIfRecorded(row, fact))
         .isPresent();
   }
@@ -229,19 +232,19 @@ public record UnappliedPayments(
           && fact.currency().equals(row.currency())
           && orders.find(TenantScope.of(order.tenant()), row.intendedOrderId()).isPresent();
     }
-    // A discarded message's payment may be reported again, and its provider may correct the amount.
-    if (row.awaitsResending() && (row.isRepeatedBy(fact) || !receipts.isRecorded(row, fact))) {
+    // A discarded payment may be reported again, and its provider may correct the amount.
+    if (row.isDiscarded() && (row.isRepeatedBy(fact) || !receipts.isRecorded(row, fact))) {
       return (row.isFor(order.id())
               || orders.find(TenantScope.ALL, row.intendedOrderId()).isEmpty())
           && fact.currency().equals(row.currency())
-          && (row.hasAmountOf(fact) || (channel.keepsRefused() && row.isFor(order.id())));
+          && (row.hasAmountOf(fact) || (channel.isFromProvider() && row.isFor(order.id())));
     }
-    // A shop or an operator may name the order of a payment whose order is unknown. So may a
-    // message, if a webhook has named an order that a restore lost.
+    // A shop or an operator may supply the order of a payment whose order is unknown. So may a
+    // message, if a webhook has named an order that a database restore lost.
     return row.status() == Payment.Status.UNAPPLIED
         && OrderProblem.ORDER_NOT_FOUND.code().equals(row.reason())
         && row.hasAmountOf(fact)
-        && (!channel.keepsRefused()
+        && (!channel.isFromProvider()
             || (channel == Door.QUEUE
                 && row.door() == Door.CALLBACK
                 && Identifiers.isWellFormed(row.namedOrderId())));

@@ -56,8 +56,9 @@ public record UnconfirmedPayments(
     if (confirmIfRecorded(receipt, first, report)) {
       return Optional.empty();
     }
-    // After a restore, the provider still names the lost order, which its shop has placed anew
-    // and paid by message. Two webhooks, however, may be two shares of one transfer.
+    // After a database restore, a webhook may name the lost order, while a message has paid the
+    // order that replaced it. That is the same money. Two webhooks, however, may be two shares of
+    // one transfer.
     boolean isOfLostOrder =
         first.door() == Door.QUEUE
             && arrival.door() == Door.CALLBACK
@@ -151,7 +152,8 @@ public record UnconfirmedPayments(
     if (duplicate.status() == Payment.Status.REFUNDED) {
       duplicate.reopen();
     }
-    // The daily totals count a payment that came from another receipt in place of its duplicate.
+    // A kept row from another receipt is linked to its duplicate, so that the daily totals count
+    // the two once.
     duplicate.settleAs(receipt.hasAbsorbed(kept.id()) ? kept : null, decision, StoredInstant.now());
     if (duplicate.amountMinor() > keptMinor) {
       receipt.addShare(

@@ -1,29 +1,23 @@
 package org.justonce.payment;
 
-/** Which way a payment fact came in. */
+/** The channel by which a payment was reported. */
 public enum Door {
-  /** A client's call: a refusal is the client's to handle. */
-  API(false),
-  /** A provider's callback: a refusal is money that arrived, and is kept for an operator. */
-  CALLBACK(true),
-  /** A message: as with a callback. */
-  QUEUE(true),
-  /** An operator's word, or decision about an unapplied payment: a refusal leaves all as it is. */
-  OPERATOR(false);
+  /** A shop's call of the API. */
+  API,
+  /** A provider's webhook, or the result of a lookup at the provider. */
+  CALLBACK,
+  /** A provider's message. */
+  QUEUE,
+  /** An operator's entry or decision. */
+  OPERATOR;
 
-  private final boolean keepsRefused;
-
-  Door(boolean keepsRefused) {
-    this.keepsRefused = keepsRefused;
-  }
-
-  /** Whether the answer to a payment shows its order. */
+  /** Whether the response to a payment shows its order. */
   public boolean showsOrder() {
-    return this == API || this == OPERATOR;
+    return !isFromProvider();
   }
 
-  /** Whether a refused fact is recorded as an unapplied payment. */
-  public boolean keepsRefused() {
-    return keepsRefused;
+  /** Money that a provider reports has arrived, so it is kept even if its order rejects it. */
+  public boolean isFromProvider() {
+    return this == CALLBACK || this == QUEUE;
   }
 }

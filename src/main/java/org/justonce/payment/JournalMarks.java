@@ -7,18 +7,19 @@ import org.justonce.platform.Database;
 import org.justonce.platform.ListQuery;
 
 /**
- * The tables that hold money. The column {@code journaled_as} of each row has the state in which
- * the row was last journaled. So a job can find the rows that are older than the journal.
+ * The tables of payments, and of refunds and disputes. The column {@code journaled_as} of each row
+ * has a fingerprint of the row as it was last journaled. So a job can find the rows that the
+ * journal lacks.
  */
 public enum JournalMarks {
   PAYMENT("status || COALESCE(order_id, '')"),
   MONEY_BACK(
       "state || COALESCE(order_id, '') || provider || back_ref || CAST(amount_minor AS CHAR(20))");
 
-  private final String state;
+  private final String fingerprintSql;
 
-  JournalMarks(String state) {
-    this.state = state;
+  JournalMarks(String fingerprintSql) {
+    this.fingerprintSql = fingerprintSql;
   }
 
   /** The {@code journaled_as} of a payment row that is applied to this order. */
@@ -27,13 +28,13 @@ public enum JournalMarks {
   }
 
   /** Selects the rows that the journal has not seen as they are. It matches a partial index. */
-  public String isUnjournaled() {
-    return "amount_minor IS NOT NULL AND NULLIF(" + state + ", journaled_as) IS NOT NULL";
+  public String unjournaledCondition() {
+    return "amount_minor IS NOT NULL AND NULLIF(" + fingerprintSql + ", journaled_as) IS NOT NULL";
   }
 
   public List<String> findUnjournaled(Database database, String afterId, int limit) {
     return new ListQuery("SELECT id FROM " + table())
-        .and(isUnjournaled())
+        .and(unjournaledCondition())
         // PostgreSQL 17 drops IS NOT NULL for a NOT NULL column, and then no longer matches the
         // partial index. This comparison is always true, and implies the dropped condition.
         .and(this == MONEY_BACK ? "amount_minor >= 0" : null)
@@ -50,7 +51,7 @@ public enum JournalMarks {
     int[] changedRows =
         database.executeBatch(
             "UPDATE %s SET journaled_as = %s WHERE id = ? AND %s"
-                .formatted(table(), state, condition),
+                .formatted(table(), fingerprintSql, condition),
             ids.stream().map(id -> new Object[] {id}).toList());
     return IntStream.range(0, ids.size())
         .filter(i -> changedRows[i] != 0)

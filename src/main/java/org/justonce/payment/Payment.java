@@ -98,8 +98,8 @@ public class Payment {
   private String intendedOrderId;
 
   /**
-   * Not null while {@code intendedOrderId} is an order that the money has left: the order that the
-   * sender named, or the empty string.
+   * When the payment is taken from an order, {@code intendedOrderId} becomes that order. This then
+   * keeps the order that the sender named, or "" for none. Otherwise it is null.
    */
   @Column(name = "named_order_id")
   private String namedOrderId;
@@ -156,7 +156,7 @@ public class Payment {
     this.status = isApplied ? Status.APPLIED : Status.UNAPPLIED;
     this.orderId = isApplied ? fact.orderId() : null;
     this.intendedOrderId = fact.orderId();
-    this.confirmation = isApplied && !channel.keepsRefused() ? PaymentConfirmation.OPEN : null;
+    this.confirmation = isApplied && !channel.isFromProvider() ? PaymentConfirmation.OPEN : null;
     this.amountMinor = fact.currency() == null ? null : fact.amountMinor();
     this.currency = fact.currency();
     this.reason = reason;
@@ -272,7 +272,6 @@ public class Payment {
   /** Whether a provider's report with this row's reference is of this very money. */
   public boolean isRepeatedBy(PaymentFact fact) {
     Payment booked = settledAs == null ? this : settledAs;
-
     return confirmation != PaymentConfirmation.MERGED
         && !isDismissedAsUnconfirmed()
         && hasAmountOf(fact)
@@ -287,10 +286,8 @@ public class Payment {
     return confirmation == PaymentConfirmation.OPEN || confirmation == PaymentConfirmation.HELD;
   }
 
-  /**
-   * Whether the payment waits only because its message was discarded, and may be reported again.
-   */
-  public boolean awaitsResending() {
+  /** Whether it is unapplied only because an operator has discarded its dead letter. */
+  public boolean isDiscarded() {
     return status == Status.UNAPPLIED && MESSAGE_DISCARDED.equals(reason);
   }
 
@@ -307,7 +304,7 @@ public class Payment {
 
   /** Also true for a shop's payment from 1.1.0, which did not store whether it was confirmed. */
   public boolean mayBeUnconfirmed() {
-    return confirmation == null ? !door.keepsRefused() && !isShare() : isUnconfirmed();
+    return confirmation == null ? !door.isFromProvider() && !isShare() : isUnconfirmed();
   }
 
   public PaymentConfirmation confirmation() {
@@ -342,7 +339,7 @@ public class Payment {
     return tenant;
   }
 
-  /** Whether it pays this order, or waits in its name; false for null. */
+  /** Whether it pays this order, or is unapplied and meant for it; false for null. */
   public boolean isFor(String order) {
     return order != null && status != Status.DISMISSED && order.equals(relatedOrderId());
   }
@@ -409,7 +406,7 @@ public class Payment {
     return resolution().filter(action::equals).isPresent();
   }
 
-  /** Whether an operator has applied it as this fact. */
+  /** Whether an operator has applied it with the order, reference and amount of this report. */
   public boolean isResolvedAs(PaymentFact fact) {
     Payment settled = settledAs == null ? this : settledAs;
     String reference = Nfc.normalize(settled.providerRef);
@@ -480,7 +477,7 @@ public class Payment {
   }
 
   /**
-   * Lets it wait for an operator again, since the money that was sent back has not arrived.
+   * Makes it unapplied again, since the money that was sent back has not arrived.
    *
    * @throws IllegalStateException when it was not sent back
    */

@@ -12,12 +12,11 @@ import org.justonce.platform.Identifiers;
 import org.justonce.platform.StoredText;
 
 /**
- * What a provider says has happened: money arrived. Identified by provider and reference.
+ * A report that money has arrived. Its provider and reference identify it.
  *
  * @param provider {@code [a-z0-9-]}, 1 to 32 characters
  * @param providerRef the provider's reference, 1 to 255 characters; case matters
- * @param orderId the order that the payment is for, as the sender says; 1 to 255 characters where
- *     it is a member of the fact
+ * @param orderId the order that the payment is for, as the sender says; 1 to 255 characters
  * @param amountMinor in minor units of the currency, at least 1
  * @param currency an ISO 4217 code
  */
@@ -31,14 +30,14 @@ public record PaymentFact(
     @Min(1) long amountMinor,
     @NotNull @Size(min = 1, max = 3) @CurrencyCode String currency) {
 
-  /** Composes the reference: it is the same in every form of Unicode. */
+  /** Normalizes the reference, so that it is the same in every form of Unicode. */
   public PaymentFact {
     providerRef = Nfc.normalize(providerRef);
   }
 
   /**
-   * The order is a member of the fact, and is kept with money that cannot be applied. The path of a
-   * request may hold anything: what is no order is not found.
+   * The validation group for an order id in the body, which may be stored. An id in a request's
+   * path is not validated, because a malformed one is just not found.
    */
   private interface NamesItsOrder extends Default {}
 
@@ -63,7 +62,7 @@ public record PaymentFact(
   }
 
   /**
-   * Reads provider, reference, amount and currency; wrong members are noted in the document.
+   * Reads provider, reference, amount and currency; the document collects invalid fields.
    *
    * @param orderId from the path of the request
    */

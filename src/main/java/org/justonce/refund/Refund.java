@@ -296,7 +296,7 @@ public class Refund {
         isPending() ? "The provider is still being asked." : "The refund is " + status + ".");
   }
 
-  /** Tells the receipt of this refund's new state, which the booking must see. */
+  /** Updates the receipt's copy of this refund, so that booking the receipt sees its new state. */
   public void copyTo(LockedReceipt receipt) {
     String partId = receipt.current().request(id).map(RequestedRefund::partId).orElse(paymentId);
     receipt.noteRequest(

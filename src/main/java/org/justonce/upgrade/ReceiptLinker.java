@@ -16,27 +16,27 @@ import org.justonce.payment.receipt.ReversalAssignment;
 import org.justonce.platform.Database;
 
 /**
- * Gives ids to the rows that release 1.1.0 or earlier linked by reference, and to a refund or
- * dispute that was reported at the same moment as its payment. Transaction: a new one for each
- * call.
+ * Fills in {@code receipt_id} and {@code payment_id} where a row has only its provider's reference.
+ * Release 1.1.0 wrote such rows, and a refund or dispute that races its payment still does.
+ * Transaction: a new one for each call.
  */
 @ApplicationScoped
 @Transactional(Transactional.TxType.REQUIRES_NEW)
 public class ReceiptLinker {
 
-  /** Each row's payment is looked up, because a join could read all payments. */
-  private static final String PAYMENTS_OF_ROWS =
-      "SELECT %1$s FROM %%s b WHERE %%s AND %1$s IS NOT NULL"
-          .formatted(
-              "(SELECT p.id FROM payment p WHERE " + LegacyLinks.hasSameReference("p", "b") + ")");
+  /** The payment with the reference of the row b. A join instead could read all payments. */
+  private static final String PAYMENT_ID =
+      "(SELECT p.id FROM payment p WHERE " + LegacyLinks.hasSameReference("p", "b") + ")";
 
   private static final List<String> UNLINKED =
       List.of(
+          // These are the shares of a split, and further reports under a known reference.
           "SELECT id FROM payment WHERE shared_ref IS NOT NULL AND receipt_id IS NULL",
+          // These have replaced a payment whose reference its order had from another provider.
           "SELECT e.settled_as FROM payment e WHERE e.settled_as IS NOT NULL AND e.provider_ref IS NOT NULL AND (SELECT s.receipt_id FROM payment s WHERE s.id = e.settled_as) IS NULL",
           // Without the sort order, PostgreSQL scans the table instead of the partial index.
-          PAYMENTS_OF_ROWS.formatted("money_back", LegacyLinks.IS_UNLINKED) + " ORDER BY b.id",
-          PAYMENTS_OF_ROWS.formatted("refund", "payment_id IS NULL AND amount_minor > 0"));
+          paymentsOfRows("money_back", LegacyLinks.IS_UNLINKED) + " ORDER BY b.id",
+          paymentsOfRows("refund", "payment_id IS NULL AND amount_minor > 0"));
 
   private ReceiptLocks locks;
   private ReceiptBookkeeper bookkeeper;
@@ -50,6 +50,11 @@ public class ReceiptLinker {
     this.locks = locks;
     this.bookkeeper = bookkeeper;
     this.database = database;
+  }
+
+  private static String paymentsOfRows(String table, String condition) {
+    return "SELECT %1$s FROM %2$s b WHERE %3$s AND %1$s IS NOT NULL"
+        .formatted(PAYMENT_ID, table, condition);
   }
 
   /** Finds payments whose receipts have unlinked rows, up to the limit for each kind of row. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.justonce.security.TestedCaller.runAs;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -21,6 +22,7 @@ import org.justonce.order.plan.MoneyAtRisk;
 import org.justonce.order.plan.OrderEffect;
 import org.justonce.payment.AmountRule;
 import org.justonce.payment.PaymentFact;
+import org.justonce.payment.receipt.Receipt;
 import org.justonce.payment.reversal.PaymentReversalFact.Change;
 import org.justonce.refund.RefundOrder;
 import org.justonce.security.ApiClient;
@@ -150,9 +152,23 @@ class ApprovedPlansTest extends MoneyFixture {
   }
 
   @Test
+  void anAssignmentAmongUnappliedPaymentsBelongsToTheirTenant() {
+    transfer("tx", "INV", 900);
+    report(Change.REFUNDED, "re", null, 600);
+    transfer("tx", "INV-2", 800);
+    shop.clock.database.execute("UPDATE payment SET tenant = 'acme'");
+    Receipt receipt = receipt();
+    Correction assignment =
+        new Correction.Assign(
+            receipt.reversals().get(0).id(), Map.of(receipt.parts().get(1).id(), 600L));
+
+    assertThat(submit(assignment).orElseThrow().stake().tenant()).isEqualTo("acme");
+  }
+
+  @Test
   void onePersonCannotPutBackAPaymentThatWasTakenOffItsOrder() {
     String order = invoice(9000);
-    claim("tx", order, 9000);
+    recordByShop("tx", order, 9000);
     approve(submit(new Correction.Move(paymentId("tx"), null, AmountRule.MUST_FIT)).orElseThrow());
 
     assertThat(

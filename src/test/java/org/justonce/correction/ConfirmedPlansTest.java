@@ -192,7 +192,7 @@ class ConfirmedPlansTest extends MoneyFixture {
   @Test
   void aMergeShowsTheProvidersExcessOrShortfall() {
     String order = invoice(100);
-    claim("claim", order, 100);
+    recordByShop("claim", order, 100);
     String claim = paymentId("claim");
 
     assertThat(figures(plan(correction(new Correction.Merge(claim, transfer("more", order, 130))))))

@@ -49,7 +49,7 @@ class MergedPaymentsTest extends MoneyFixture {
                 shop.services, shop.providers, shop.onDemandLookups, "5 EUR", null)
             .dualControl();
     String order = invoice(1000, true);
-    claim("statement", order, 450);
+    recordByShop("statement", order, 450);
     merged = paymentId("statement");
     correct(new Correction.Merge(transfer("tx", "INV", 450), merged));
     second = transfer("second", order, 450);

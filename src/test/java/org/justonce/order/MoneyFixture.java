@@ -83,7 +83,7 @@ public abstract class MoneyFixture {
   }
 
   /** Has the shop report a payment. */
-  protected PaymentResult claim(String reference, String order, long amount) {
+  protected PaymentResult recordByShop(String reference, String order, long amount) {
     return shop.services.orders.markPaid(
         TenantScope.ALL, new PaymentFact(BANK, reference, order, amount, "EUR"), Arrival.byApi());
   }

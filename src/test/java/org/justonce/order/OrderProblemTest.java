@@ -44,8 +44,8 @@ class OrderProblemTest {
 
   @Test
   void onlyADoorWhoseMoneyHasArrivedKeepsARefusedFact() {
-    assertThat(Door.API.keepsRefused()).isFalse();
-    assertThat(Door.QUEUE.keepsRefused()).isTrue();
-    assertThat(Door.OPERATOR.keepsRefused()).isFalse();
+    assertThat(Door.API.isFromProvider()).isFalse();
+    assertThat(Door.QUEUE.isFromProvider()).isTrue();
+    assertThat(Door.OPERATOR.isFromProvider()).isFalse();
   }
 }

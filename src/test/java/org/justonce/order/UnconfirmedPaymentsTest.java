@@ -28,7 +28,7 @@ class UnconfirmedPaymentsTest extends MoneyFixture {
   @CsvSource({"41, PAID paid 41 owed 369, 0", "500, PAID paid 410, 90"})
   void theProvidersAmountCounts(long reported, String books, long unallocated) {
     String order = invoice(410);
-    claim("tx", order, 410);
+    recordByShop("tx", order, 410);
     transfer("tx", order, reported);
     transfer("tx", order, reported);
 
@@ -48,7 +48,7 @@ class UnconfirmedPaymentsTest extends MoneyFixture {
   void aReversalThatOvertakesTheProvidersLargerAmountLeavesNoExcessWaiting(
       Change change, long reversedMinor, String books) {
     String order = invoice(40);
-    claim("tx", order, 40);
+    recordByShop("tx", order, 40);
     report(change, "back", order, reversedMinor);
     transfer("tx", order, 55);
 
@@ -59,7 +59,7 @@ class UnconfirmedPaymentsTest extends MoneyFixture {
   @Test
   void aRefundThatWasRequestedOfAClaimLeavesTheExcessWaiting() {
     String order = invoice(40);
-    claim("tx", order, 40);
+    recordByShop("tx", order, 40);
     tryRefund(order, 15);
     String refund = shop.services.queryStrings("SELECT id FROM refund").get(0);
     RefundOutcomeService outcomes = shop.services.refundOutcomes;
@@ -74,7 +74,7 @@ class UnconfirmedPaymentsTest extends MoneyFixture {
   @Test
   void aFurtherReportOfAConfirmedClaimWaitsForAnOperator() {
     String order = invoice(100);
-    claim("tx", order, 100);
+    recordByShop("tx", order, 100);
     transfer("tx", order, 100);
     transfer("tx", order, 30);
     assertThat(books(order)).isEqualTo("PAID paid 100");
@@ -102,7 +102,7 @@ class UnconfirmedPaymentsTest extends MoneyFixture {
   @Test
   void aClaimForAnotherOrderAddsNothingToWhatCanBeRefunded() {
     String claimed = invoice(100);
-    claim("tx", claimed, 100);
+    recordByShop("tx", claimed, 100);
     transfer("tx", invoice(100), 100);
     assertThat(tryRefund(claimed, 100)).isTrue();
     assertThat(shop.services.ungated.refundUnapplied(paymentId("tx#share-2"), DECISION))
@@ -112,8 +112,8 @@ class UnconfirmedPaymentsTest extends MoneyFixture {
   @Test
   void twoClaimsMergeWithOneTransferAndAreRefundedUnderItsReference() {
     List<String> orders = List.of(invoice(100), invoice(50));
-    claim("line-1", orders.get(0), 100);
-    claim("line-2", orders.get(1), 50);
+    recordByShop("line-1", orders.get(0), 100);
+    recordByShop("line-2", orders.get(1), 50);
     Correction first = new Correction.Merge(transfer("tx", "INV", 150), paymentId("line-1"));
     assertThat(List.of(correct(first), correct(first))).containsExactly("done", "repeated");
     assertThat(waitingAmounts()).containsExactly("50");
@@ -135,8 +135,8 @@ class UnconfirmedPaymentsTest extends MoneyFixture {
   @Test
   void ofTwoClaimsTheAppliedOneKeepsItsReference() {
     String order = invoice(150, true);
-    claim("statement", order, 50);
-    claim("tx", order, 50);
+    recordByShop("statement", order, 50);
+    recordByShop("tx", order, 50);
     correct(new Correction.Move(paymentId("statement"), null, AmountRule.MUST_FIT));
 
     correct(new Correction.Merge(paymentId("tx"), paymentId("statement")));
@@ -149,7 +149,7 @@ class UnconfirmedPaymentsTest extends MoneyFixture {
   @Test
   void theRefundOfAClaimFailsAlthoughTheProviderNamesAnUnknownPayment() {
     String order = invoice(100);
-    claim("statement", order, 100);
+    recordByShop("statement", order, 100);
     tryRefund(order, 20);
     RefundOutcomeService outcomes = shop.services.refundOutcomes;
     String refund = shop.services.queryStrings("SELECT id FROM refund").get(0);
@@ -164,7 +164,7 @@ class UnconfirmedPaymentsTest extends MoneyFixture {
   @Test
   void aRefundThatLiesOnAClaimAlsoLimitsThePaymentThatTheProviderNames() {
     String order = invoice(100);
-    claim("statement", order, 100);
+    recordByShop("statement", order, 100);
     String payment = transfer("tx", "INV", 100);
     PaymentReversalFact refund =
         new PaymentReversalFact(
@@ -182,7 +182,7 @@ class UnconfirmedPaymentsTest extends MoneyFixture {
   @Test
   void aPendingRefundOfAClaimIsSentUnderTheProvidersReferenceAfterAMerge() {
     String order = invoice(100);
-    claim("statement", order, 100);
+    recordByShop("statement", order, 100);
     tryRefund(order, 20);
 
     assertThat(correct(new Correction.Merge(transfer("tx", "INV", 100), paymentId("statement"))))
@@ -200,7 +200,7 @@ class UnconfirmedPaymentsTest extends MoneyFixture {
   void theRefundOfAClaimFailsAlthoughTheProviderNamesItsOwnPayment(
       boolean paysSameOrder, String books) {
     String order = invoice(paysSameOrder ? 200 : 100, true);
-    claim("statement", order, 100);
+    recordByShop("statement", order, 100);
     transfer("tx", paysSameOrder ? order : "INV", 100);
     shop.services.refunds.request(
         TenantScope.ALL,
@@ -220,7 +220,7 @@ class UnconfirmedPaymentsTest extends MoneyFixture {
   @Test
   void moneyThatArrivesUnderADismissedClaimIsNotLost() {
     String order = invoice(100);
-    claim("tx", order, 100);
+    recordByShop("tx", order, 100);
     correct(new Correction.Move(paymentId("tx"), null, AmountRule.MUST_FIT));
     shop.services.ungated.dismiss(paymentId("tx"), DECISION);
     assertThat(waitingAmounts()).isEmpty();

@@ -247,7 +247,7 @@ class ReceiptReversalsTest extends MoneyFixture {
     String order = invoice(100);
     report(Change.REFUNDED, "re", order, 20);
     String payment = transfer("tx", "INV", 100);
-    claim("imagined", order, 100);
+    recordByShop("imagined", order, 100);
     correct(new Correction.Move(paymentId("imagined"), null, AmountRule.MUST_FIT));
 
     tryApply(payment, order, AmountRule.PART_PAYMENT);

@@ -4,9 +4,10 @@ import java.time.Instant;
 import org.justonce.payment.Arrival;
 
 /**
- * The amount that a position holds now. It is negative for a refund or dispute.
+ * The amount that the journal must show for a position, such as a payment on an order. It is
+ * negative for a refund or dispute.
  *
- * @param since the time of the source's first entry, which may precede the journal
- * @param origin who is named in the source's first entry
+ * @param since when the payment, refund or dispute was reported, which dates its first entry
+ * @param origin the channel and operator that its first entry names
  */
 record Holding(Position position, long amountMinor, Instant since, Arrival origin) {}

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.JournalMarks;
@@ -59,21 +60,22 @@ public record Journal(Database database) {
 
   /** Records a receipt's payments, its refunds and disputes, and its orders' write-offs. */
   public void recordReceipt(LockedReceipt locked, Arrival arrival) {
-
     Receipt receipt = locked.current();
     List<String> paymentIds = locked.rows().stream().map(Payment::id).toList();
     List<String> changedIds =
-        JournalMarks.PAYMENT.mark(database, paymentIds, JournalMarks.PAYMENT.isUnjournaled());
-    // Settling an order may have deleted a refund that only released a hold. It gets no mark.
+        JournalMarks.PAYMENT.mark(
+            database, paymentIds, JournalMarks.PAYMENT.unjournaledCondition());
+    // A refund that only released a hold may have been deleted meanwhile. It is then not in this
+    // list.
     List<String> reversalIds =
         JournalMarks.MONEY_BACK.mark(
             database, receipt.reversals().stream().map(Reversal::id).toList(), "1 = 1");
     List<String> sourceIds = Stream.concat(paymentIds.stream(), reversalIds.stream()).toList();
 
     Map<Position, Long> before = balanceOf(sourceIds);
-    List<Holding> after =
-        ReceiptHoldings.of(database, locked, arrival)
-            .all(id -> changedIds.contains(id) ? Long.MAX_VALUE : notedRefundMinor(before, id));
+    ToLongFunction<String> journaledManualRefund =
+        id -> changedIds.contains(id) ? Long.MAX_VALUE : manualRefundMinor(before, id);
+    List<Holding> after = ReceiptHoldings.of(database, locked, arrival).all(journaledManualRefund);
     record(
         before,
         after.stream().filter(each -> sourceIds.contains(each.position().sourceId())).toList(),
@@ -87,7 +89,8 @@ public record Journal(Database database) {
             .distinct()
             .toList();
     for (WriteOffDifference writeOff : WriteOffDifference.lockAndRead(database, orderIds)) {
-      // A job that finds an order's first write-off has found one that is older than the journal.
+      // A write-off that the catch-up job finds is older than the journal, so it gets the time of
+      // its payment.
       Instant at =
           receipt
               .allocationOf(writeOff.orderId())
@@ -98,7 +101,8 @@ public record Journal(Database database) {
     }
   }
 
-  private static long notedRefundMinor(Map<Position, Long> balance, String paymentId) {
+  /** The amount that the journal has refunded because the payment is marked as refunded. */
+  private static long manualRefundMinor(Map<Position, Long> balance, String paymentId) {
     return balance.entrySet().stream()
         .filter(each -> each.getKey().subject() == EntryKind.REFUND)
         .filter(each -> each.getKey().sourceId().equals(paymentId))

@@ -4,8 +4,8 @@ import java.util.Optional;
 import org.justonce.platform.Identifiers;
 
 /**
- * The position after an entry. After a restore, another entry can have this number. The id detects
- * that.
+ * The position after an entry. After a database restore, another entry can have this number. The id
+ * detects that.
  */
 public record JournalCursor(long number, String id) {
 

@@ -1,6 +1,5 @@
 package org.justonce.accounting.journal;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -9,26 +8,25 @@ import java.time.LocalDate;
 import java.util.Optional;
 import org.justonce.application.job.JobSchedule;
 import org.justonce.platform.Figures;
+import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.StoredInstant;
 
-/** The periodic jobs that post the journal's entries, and check its open day. */
-@ApplicationScoped
+/**
+ * The periodic jobs that give new journal entries their number and day ("posting"), and that check
+ * that the latest day, which is still open, is not in the future.
+ */
+@NodeSingleton
 public class JournalJobs {
 
   public static final Duration INTERVAL = Duration.ofSeconds(10);
 
-  private JournalPosting posting;
-
+  private final JournalPosting posting;
   private volatile Instant caughtUpAt = StoredInstant.now();
   private volatile Instant postedAt = StoredInstant.now();
   private volatile boolean isDayAhead;
 
-  /** For the container. */
-  public JournalJobs() {}
-
   @Inject
   public JournalJobs(JournalPosting posting) {
-
     this.posting = posting;
   }
 

@@ -59,18 +59,18 @@ record ReceiptHoldings(
   }
 
   /**
-   * Returns all holdings.
+   * Returns the holdings of the receipt's payments, refunds and disputes.
    *
-   * @param standingNoteMinor returns, for a payment's id, the amount that the journal has from an
-   *     operator's note of a refund; {@code Long.MAX_VALUE} if the payment has changed since
+   * @param journaledManualRefund returns, for the id of a payment that is marked as refunded, what
+   *     the journal has refunded for that; {@code Long.MAX_VALUE} if the mark is new
    */
-  List<Holding> all(ToLongFunction<String> standingNoteMinor) {
+  List<Holding> all(ToLongFunction<String> journaledManualRefund) {
     List<Holding> holdings = new ArrayList<>();
     for (ReceiptPart part : receipt.parts()) {
       if (isOurs(part)) {
         holdings.add(ofPayment(part));
         if (part.use() == ReceiptPart.Use.MARKED_REFUNDED) {
-          holdings.add(ofNotedRefund(part, standingNoteMinor.applyAsLong(part.id())));
+          holdings.add(ofManualRefund(part, journaledManualRefund.applyAsLong(part.id())));
         }
       }
     }
@@ -101,25 +101,26 @@ record ReceiptHoldings(
   }
 
   /**
-   * When an operator marks a part as refunded, what was left of it then counts as a refund. A
-   * refund that is reported later replaces it, also if that refund fails. A later dispute takes the
-   * money a second time, and undoing an earlier refund or dispute does not add to the note.
+   * When an operator marks a part as refunded, what is left of it at that time counts as a refund.
+   * A refund that is reported later is that same money, and is deducted even if it fails. A later
+   * dispute is not deducted. If an earlier refund fails, or an earlier dispute is won, the amount
+   * does not grow beyond what is journaled.
    */
-  private Holding ofNotedRefund(ReceiptPart part, long standingMinor) {
+  private Holding ofManualRefund(ReceiptPart part, long journaledMinor) {
     Payment row = payments.get(part.id());
-    long notedMinor = part.amountMinor();
+    long refundMinor = part.amountMinor();
     long limitMinor = Long.MAX_VALUE;
     for (Reversal reversal : receipt.reversals()) {
       boolean isLater = reversal.reportedAt().isAfter(row.resolvedAt());
       if (isLater ? reversal.isRefund() : reversal.takesMoney()) {
-        notedMinor -= reversal.shareOf(part);
+        refundMinor -= reversal.shareOf(part);
       } else if (!isLater && reversal.shareOf(part) > 0) {
-        limitMinor = standingMinor;
+        limitMinor = journaledMinor;
       }
     }
     return new Holding(
         positionOf(part, EntryKind.REFUND, part.id(), null),
-        -Math.max(0, Math.min(notedMinor, limitMinor)),
+        -Math.max(0, Math.min(refundMinor, limitMinor)),
         row.resolvedAt(),
         Arrival.byOperator(row.resolvedBy()));
   }

@@ -8,7 +8,7 @@ import org.justonce.payment.Arrival;
 import org.justonce.platform.Database;
 import org.justonce.platform.StoredInstant;
 
-/** Reads refunds and disputes whose payment is unknown, or is dismissed. */
+/** Reads, for the journal, the refunds and disputes whose payment is unknown or dismissed. */
 record ReversalRows(Database database) {
 
   /** The reversal's amount, on the order that it names; empty if it takes no money. */
@@ -24,8 +24,9 @@ record ReversalRows(Database database) {
   }
 
   /**
-   * Whether another provider on the same Stripe account has this reversal and its payment. Earlier
-   * releases recorded both for each provider. Stripe's ids are globally unique.
+   * Whether the reversal is a second copy. If two providers share a Stripe account, earlier
+   * releases recorded it and its payment for both. Stripe's ids, which begin with pi_, are globally
+   * unique.
    */
   boolean isCopy(String reversalId) {
     String sql =

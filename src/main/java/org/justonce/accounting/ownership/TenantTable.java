@@ -19,7 +19,11 @@ import org.justonce.platform.ListQuery;
  * <p>A payment belongs to the tenant of the order that it has paid or was meant to pay. If no such
  * order exists, it belongs to its provider's only tenant at the time, or to none if the provider
  * was shared. A refund or dispute belongs to the tenant of its order or, without an order, to the
- * owner of its payment. Only one that is divided among several payments can have several owners.
+ * owner of its payment.
+ *
+ * <p>A refund or dispute can be divided among several payments of a receipt. Its column {@code
+ * unassigned_minor} is then not null, and {@code reversal_share} has the shares. It belongs to each
+ * tenant that has a share or, while some of it is unassigned, a payment in that receipt.
  */
 public enum TenantTable {
   CUSTOMER_ORDER,
@@ -30,10 +34,10 @@ public enum TenantTable {
   /** The refunds and disputes that providers have reported. */
   MONEY_BACK;
 
-  /** SQL for a tenant's payments {@code its} in the receipt of a divided {@code money_back} row. */
-  private static final String OWN_PARTS =
-      "payment its WHERE (its.id = money_back.payment_id OR its.receipt_id = money_back.payment_id) AND %s = ?"
-          .formatted(tenantOfPayment("its"));
+  /** The SQL after FROM for a tenant's payments in the receipt of a {@code money_back} row. */
+  private static final String FROM_TENANTS_PAYMENTS =
+      "payment pay WHERE (pay.id = money_back.payment_id OR pay.receipt_id = money_back.payment_id) AND %s = ?"
+          .formatted(tenantOfPayment("pay"));
 
   public static Optional<TenantTable> ofTable(String table) {
     return Stream.of(values()).filter(owned -> owned.table().equals(table)).findFirst();
@@ -48,7 +52,7 @@ public enum TenantTable {
    * of them. Run one query per condition, because an OR keeps PostgreSQL from using its indexes.
    */
   public List<String> ownershipConditions() {
-    return Stream.concat(conditionsViaOrder(), conditionsViaProvider()).toList();
+    return Stream.concat(conditionsViaOrder(), conditionsWithoutOrder()).toList();
   }
 
   /**
@@ -70,7 +74,7 @@ public enum TenantTable {
     Set<T> rows = new TreeSet<>(order);
     conditionsViaOrder().map(query).forEach(rows::addAll);
     if (hasPaymentsWithoutOrder(database, tenant.singleTenant().orElseThrow())) {
-      conditionsViaProvider().map(query).forEach(rows::addAll);
+      conditionsWithoutOrder().map(query).forEach(rows::addAll);
     }
     return rows.stream().limit(limit).toList();
   }
@@ -88,47 +92,48 @@ public enum TenantTable {
       case CUSTOMER_ORDER, APPROVAL -> Stream.of("tenant = ?");
       case PAYMENT -> Stream.of(ownsOrder(orderOfPayment("payment")));
       case PAYMENT_ATTEMPT -> Stream.of(ownsOrder("payment_attempt.order_id"));
-      // With a plain join on order_id, PostgreSQL reads a period's open disputes of all tenants.
+      // The first condition is for undivided rows, and the second for divided ones. With a plain
+      // join on order_id, PostgreSQL would read a period's open disputes of all tenants.
       case MONEY_BACK ->
           Stream.of(
               ownsOrder(
                   "COALESCE(money_back.order_id, %s)"
-                      .formatted(LegacyLinks.ofPayment(orderOfPayment("its"), table()))),
+                      .formatted(LegacyLinks.ofPayment(orderOfPayment("pay"), table()))),
               """
               unassigned_minor IS NOT NULL AND EXISTS (SELECT 1 FROM %s AND (money_back.unassigned_minor > 0
-                OR its.id IN (SELECT s.payment_id FROM reversal_share s WHERE s.reversal_id = money_back.id)))"""
-                  .formatted(OWN_PARTS));
+                OR pay.id IN (SELECT s.payment_id FROM reversal_share s WHERE s.reversal_id = money_back.id)))"""
+                  .formatted(FROM_TENANTS_PAYMENTS));
       case REFUND ->
           Stream.concat(
               Stream.of(ownsOrder(table() + ".order_id")),
-              LegacyLinks.joins("its", table()).stream()
+              LegacyLinks.joins("pay", table()).stream()
                   .map(
                       join ->
-                          "order_id IS NULL AND EXISTS (SELECT 1 FROM payment its, customer_order own WHERE %s AND own.id = %s AND own.tenant = ?)"
-                              .formatted(join, orderOfPayment("its"))));
+                          "order_id IS NULL AND EXISTS (SELECT 1 FROM payment pay, customer_order own WHERE %s AND own.id = %s AND own.tenant = ?)"
+                              .formatted(join, orderOfPayment("pay"))));
     };
   }
 
-  private Stream<String> conditionsViaProvider() {
+  private Stream<String> conditionsWithoutOrder() {
     return switch (this) {
       case PAYMENT -> Stream.of(ownsWithoutOrder("payment"));
       // DISTINCT makes PostgreSQL start from these few payments.
       case REFUND, MONEY_BACK ->
-          LegacyLinks.joins("its", "b").stream()
+          LegacyLinks.joins("pay", "b").stream()
               .map(
                   join ->
-                      "order_id IS NULL AND id IN (SELECT DISTINCT b.id FROM payment its, %s b WHERE %s AND %s)"
-                          .formatted(table(), ownsWithoutOrder("its"), join));
+                      "order_id IS NULL AND id IN (SELECT DISTINCT b.id FROM payment pay, %s b WHERE %s AND %s)"
+                          .formatted(table(), ownsWithoutOrder("pay"), join));
       default -> Stream.empty();
     };
   }
 
-  /** Returns SQL for the owner of a row that names an order or a payment, such as a refund. */
-  public static String tenantOfMovement(String alias) {
+  /** Returns SQL for the owner of a row that refers to an order or a payment, such as a refund. */
+  public static String tenantOfReferringRow(String alias) {
     return "COALESCE(%s, %s)"
         .formatted(
             tenantOfOrder(alias + ".order_id"),
-            LegacyLinks.ofPayment(tenantOfPayment("its"), alias));
+            LegacyLinks.ofPayment(tenantOfPayment("pay"), alias));
   }
 
   /** Returns an SQL expression for the owner of the payment with this table alias. */
@@ -139,19 +144,21 @@ public enum TenantTable {
   /** Returns SQL for a receipt's owner: the tenant of all its parts, or else of its first row. */
   public static String tenantOfReceipt(String id) {
     return """
-        COALESCE((SELECT MAX(%2$s) FROM payment its LEFT JOIN customer_order own ON own.id = %3$s
-            WHERE (its.id = %1$s OR its.receipt_id = %1$s) AND its.status <> 'DISMISSED' HAVING MAX(%2$s) = MIN(COALESCE(%2$s, ''))),
-          (SELECT %4$s FROM payment its WHERE its.id = %1$s))"""
+        COALESCE((SELECT MAX(%2$s) FROM payment pay LEFT JOIN customer_order own ON own.id = %3$s
+            WHERE (pay.id = %1$s OR pay.receipt_id = %1$s) AND pay.status <> 'DISMISSED' HAVING MAX(%2$s) = MIN(COALESCE(%2$s, ''))),
+          (SELECT %4$s FROM payment pay WHERE pay.id = %1$s))"""
         .formatted(
-            id, "COALESCE(own.tenant, its.tenant)", orderOfPayment("its"), tenantOfPayment("its"));
+            id, "COALESCE(own.tenant, pay.tenant)", orderOfPayment("pay"), tenantOfPayment("pay"));
   }
 
   /**
-   * Returns SQL for the id of a payment through which the scope sees the receipt of a divided
+   * Returns SQL for the id of a payment that the tenant may open, in the receipt of a divided
    * {@code money_back} row. Its one parameter is the tenant, unless the scope is all tenants.
    */
   public static String visiblePaymentOfReversal(TenantScope tenant) {
-    return tenant.isAll() ? "payment_id" : "(SELECT MIN(its.id) FROM " + OWN_PARTS + ")";
+    return tenant.isAll()
+        ? "payment_id"
+        : "(SELECT MIN(pay.id) FROM " + FROM_TENANTS_PAYMENTS + ")";
   }
 
   private static String ownsOrder(String id) {

@@ -8,9 +8,12 @@ import org.justonce.payment.Payment;
 import org.justonce.payment.receipt.LegacyLinks;
 
 /**
- * SQL for the payments, refunds and disputes in the daily report. A payment is "rebooked" when it
- * is dismissed in favour of another row, {@code settled_as}, that has the corrected data. "Other
- * applications" share the provider account with this one.
+ * SQL for the "movements" that the daily totals add up: payments, refunds and disputes. "Other
+ * applications" share the provider account with this one, and their money is left out.
+ *
+ * <p>A payment is "rebooked" when it is dismissed in favour of another row, {@code settled_as}, as
+ * in a merge. The money then counts once: on the day of its earliest row, with the amount and
+ * status of the row that now holds it.
  */
 public final class MovementSql {
 
@@ -25,9 +28,8 @@ public final class MovementSql {
           .formatted(isOfOtherApplication("p"));
 
   /**
-   * The payment p was rebooked as s, and counts in place of the row that holds the money. From that
-   * row, up to two steps lead back to the earliest payment that it replaces. So exactly one payment
-   * counts, however many were merged.
+   * The payment p was rebooked as s, and is the earliest row of its money. The row s may have been
+   * rebooked once more, but no chain is longer than that.
    */
   private static final String IS_REBOOKED =
       """
@@ -37,10 +39,10 @@ public final class MovementSql {
           .formatted(isEarliestRebooked("p"), isEarliestRebooked("s"));
 
   /**
-   * The refund that an operator's note on the payment p stands for. The journal has it, unless the
-   * payment is older than the journal and not entered yet.
+   * The amount that counts as refunded because an operator has marked the payment p so. It is read
+   * from the journal, or computed if the journal has not entered the payment yet.
    */
-  private static final String NOTED_MINOR =
+  private static final String MANUAL_REFUND_MINOR =
       """
       CASE WHEN p.journaled_as IS NOT NULL
         THEN -(SELECT SUM(j.amount_minor) FROM journal_entry j WHERE j.source_id = p.id AND j.subject = 'REFUND')
@@ -93,7 +95,7 @@ public final class MovementSql {
               excludeOtherApplications("b"),
               IS_ORDINARY,
               IS_REBOOKED,
-              NOTED_MINOR,
+              MANUAL_REFUND_MINOR,
               ofReceipt("provider"),
               ofReceipt("provider_ref"));
 
@@ -127,7 +129,7 @@ public final class MovementSql {
               IS_REBOOKED,
               excludeOtherApplications("b"));
 
-  /** The movements of a period, in which a divided reversal lacks the shares of orders. */
+  /** The movements of a period. A divided reversal counts only with what no order bears. */
   static final String LESS_ORDERS_SHARES =
       IN_PERIOD.formatted(
           "b.amount_minor - COALESCE(" + sumOfShares("b", "s.order_id IS NOT NULL") + ", 0)");
@@ -201,6 +203,6 @@ public final class MovementSql {
     return tenant.isAll()
         ? IN_PERIOD.formatted("b.amount_minor") + " WHERE 1 = 1"
         : "%s WHERE (m.is_divided AND m.amount_minor > 0 OR NOT m.is_divided AND %s = ?6)"
-            .formatted(IN_PERIOD.formatted(ownAmount), TenantTable.tenantOfMovement("m"));
+            .formatted(IN_PERIOD.formatted(ownAmount), TenantTable.tenantOfReferringRow("m"));
   }
 }

@@ -41,11 +41,11 @@ public final class LegacyLinks {
   }
 
   /**
-   * Returns SQL for a value of a refund's or dispute's payment, which the value calls {@code its}.
+   * Returns SQL for a value of a refund's or dispute's payment, which the value calls {@code pay}.
    */
   public static String ofPayment(String value, String reversal) {
-    return joins("its", reversal).stream()
-        .map(join -> "(SELECT %s FROM payment its WHERE %s)".formatted(value, join))
+    return joins("pay", reversal).stream()
+        .map(join -> "(SELECT %s FROM payment pay WHERE %s)".formatted(value, join))
         .collect(Collectors.joining(", ", "COALESCE(", ")"));
   }
 

@@ -167,7 +167,7 @@ public final class LockedReceipt {
     }
   }
 
-  /** Reads the refunds and disputes again, for a caller that may have deleted a hold's release. */
+  /** Reads the reversals again, after a refund that only released a hold may have been deleted. */
   public void reloadReversals() {
     payments.flush();
     stored.reversals.clear();
@@ -206,10 +206,11 @@ public final class LockedReceipt {
   }
 
   /**
-   * Ends the wait of unapplied money that has all gone back, and lets it wait again if some has
-   * returned. An operator's note of a refund stays.
+   * Sets an unapplied payment to REFUNDED once all of it has gone back, and to UNAPPLIED again if a
+   * refund then fails or a dispute is won. A payment that an operator has marked as refunded stays
+   * so.
    *
-   * @return the payments that wait again
+   * @return the payments that are unapplied again
    */
   public List<Payment> updateStatuses() {
     Receipt receipt = current();

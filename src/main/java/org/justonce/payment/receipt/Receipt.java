@@ -24,8 +24,8 @@ import org.justonce.payment.reversal.RefundStatus;
  * @param id the id of the receipt's first payment row
  * @param providerRef the reference by which the provider knows the money
  * @param parts oldest first; empty if no money is behind the reference
- * @param pendingAtProvider the refunds that the provider has begun and not ended, or that it has
- *     made of this money although they are booked on another receipt
+ * @param pendingAtProvider the refunds that the provider has begun and not ended. It also has the
+ *     rare finished refund of this money that is booked on another receipt.
  */
 public record Receipt(
     String id,
@@ -86,8 +86,8 @@ public record Receipt(
   }
 
   /**
-   * The amount of the part that has gone back or, if none has, that the rest of the receipt's
-   * refunds may still take.
+   * How much of the part is not safe to apply to an order: what has gone back or, if nothing has,
+   * what pending refunds and open disputes of the receipt may still take.
    */
   public long missingMinor(ReceiptPart part) {
     return reversedMinor(part) > 0
@@ -118,7 +118,7 @@ public record Receipt(
         .filter(any -> unassignedMinor() > 0);
   }
 
-  /** Whether a dispute holds all of the receipt: it is open, or was lost in another currency. */
+  /** Whether a dispute blocks all refunds, because it is open or was lost in another currency. */
   public boolean isFrozen() {
     return reversals.stream()
         .anyMatch(
@@ -145,7 +145,9 @@ public record Receipt(
     return new Refundable(part.id(), provider, part.bookedRef(), refundableMinor(part));
   }
 
-  /** What the provider can still refund. Once it has reported money, only that money counts. */
+  /**
+   * What the provider can still refund. If it has confirmed any part, unconfirmed ones add nothing.
+   */
   long remainingMinor(String someCurrency) {
     boolean isReported =
         parts.stream().anyMatch(part -> part.confirmation() != PaymentConfirmation.OPEN);

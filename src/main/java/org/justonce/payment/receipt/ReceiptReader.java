@@ -61,7 +61,7 @@ record ReceiptReader(Database database, List<Payment> rows) {
                 row.getString("asked_by")));
   }
 
-  /** Reads the pending refunds, unless they have failed, or have ended without a known payment. */
+  /** Reads the refunds that have no result yet, or whose success is booked on some receipt. */
   private List<Receipt.PendingRefund> pendingRefunds() {
     return readOfRows(
         "t.back_ref, t.refund_id, t.amount_minor, COALESCE(b.state, 'PENDING') AS state",

@@ -19,7 +19,7 @@ public record ReceiptRows(Database database) {
       rows.add(first);
       rows.addAll(where("receipt_id = ?", first.id()));
       rows.addAll(LegacyLinks.derivedFrom(this, first));
-      // Release 1.1.0 may have derived the row from one that is not the first.
+      // Release 1.1.0 may have linked this row to another one than the first, which hides it above.
       if (rows.stream().noneMatch(other -> other.id().equals(paymentId))) {
         rows.add(row);
       }

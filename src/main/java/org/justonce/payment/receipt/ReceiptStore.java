@@ -73,7 +73,8 @@ public record ReceiptStore(
     }
     StoredReceipt stored = new ReceiptReader(database, current).read();
     LockedReceipt receipt = new LockedReceipt(this, stored);
-    // A report that does not see the payment yet changes its reversal without the receipt's lock.
+    // A report that has not seen this payment yet can change an unlinked reversal without the
+    // receipt's lock. So those rows are locked, and read again.
     List<String> unlinkedIds =
         stored.reversals.values().stream()
             .filter(reversal -> !reversal.isSaved())
@@ -120,7 +121,7 @@ public record ReceiptStore(
   public Optional<String> paymentOfReversal(String reversalId) {
     String sql =
         "SELECT %s FROM money_back b WHERE b.id = ?"
-            .formatted(LegacyLinks.ofPayment("its.id", "b"));
+            .formatted(LegacyLinks.ofPayment("pay.id", "b"));
     return Identifiers.isWellFormed(reversalId)
         ? database.readWithoutWaiting(sql, row -> row.getString(1), reversalId).stream()
             .filter(Objects::nonNull)

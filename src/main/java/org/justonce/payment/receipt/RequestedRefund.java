@@ -24,7 +24,7 @@ public record RequestedRefund(
     return id.equals(refundId) || reference.equals(refundRef);
   }
 
-  /** Whether only the provider's outstanding response can tell if the report is of this refund. */
+  /** Whether the reported refund may be this one, which only the provider's response can tell. */
   boolean mayBeReportedAs(Reversal reversal) {
     return isPending
         && wasSent

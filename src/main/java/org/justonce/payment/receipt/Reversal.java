@@ -21,9 +21,9 @@ import org.justonce.payment.reversal.RefundStatus;
  * @param namedOrderId the order that the provider's report names; null for none
  * @param shares the amounts by the id of their part; their sum may fall short of the amount
  * @param bookedOnOrders the amounts that orders' balances include so far, by order id
- * @param isDivided whether the table {@code reversal_share} has its shares, because it does not lie
- *     on one part
- * @param isSaved whether the stored links are up to date with state and shares
+ * @param isDivided whether no single part bears all of it, so that the table {@code reversal_share}
+ *     has its shares
+ * @param isSaved whether the database has these shares, for this state and amount
  */
 public record Reversal(
     String id,
@@ -41,6 +41,7 @@ public record Reversal(
     boolean isDivided,
     boolean isSaved) {
 
+  /** Refunds are DONE or FAILED. Disputes are OPEN, WON or LOST. */
   public boolean isRefund() {
     return state == State.DONE || state == State.FAILED;
   }
@@ -50,7 +51,7 @@ public record Reversal(
     return state != State.FAILED && state != State.WON;
   }
 
-  /** The money that is gone, but lies on no part. */
+  /** The money that is gone, but is not taken from any part yet. */
   public long unassignedMinor() {
     return takesMoney() ? amountMinor - assignedMinor() : 0;
   }
@@ -60,8 +61,8 @@ public record Reversal(
   }
 
   /**
-   * Whether this repeats another provider's refund or dispute, or was a report of it with a wrong
-   * amount that has been taken back.
+   * Whether this can be dropped as a copy of another provider's reversal with the same id. Either
+   * the two agree in amount and state, or this has another amount and takes no money.
    */
   public boolean isCopyOf(Reversal other) {
     return mayBeCopyOf(other)
@@ -87,10 +88,11 @@ public record Reversal(
   }
 
   public Reversal withShares(Map<String, Long> newShares) {
-    return storedAs(newShares, bookedOnOrders, isDivided, isSaved && newShares.equals(shares));
+    return withSharesAndFlags(
+        newShares, bookedOnOrders, isDivided, isSaved && newShares.equals(shares));
   }
 
-  Reversal storedAs(
+  Reversal withSharesAndFlags(
       Map<String, Long> byPart, Map<String, Long> byOrder, boolean divided, boolean saved) {
     return new Reversal(
         id,
@@ -110,7 +112,7 @@ public record Reversal(
   }
 
   /** Drops the shares of dismissed rows, and all shares if they exceed the reversal's amount. */
-  Reversal withoutLapsedShares(List<ReceiptPart> parts) {
+  Reversal withOnlyValidShares(List<ReceiptPart> parts) {
     Map<String, Long> kept = new HashMap<>(assignedMinor() <= amountMinor ? shares : Map.of());
     kept.keySet()
         .retainAll(

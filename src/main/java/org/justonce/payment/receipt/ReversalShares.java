@@ -8,22 +8,23 @@ import org.justonce.platform.Database;
 import org.justonce.platform.SqlChange;
 
 /**
- * Stores which parts of its receipt a refund or dispute lies on. Transaction: the caller's, which
- * has locked the receipt.
+ * Stores how much a refund or dispute takes from each part of its receipt. Transaction: the
+ * caller's, which has locked the receipt.
  */
 record ReversalShares(Database database) {
 
   /**
-   * Stores the reversal's shares, and returns the reversal as it is stored. If it lies on a single
-   * part, its own row names that part and its order. Otherwise it is divided: its row names the
-   * receipt, and {@code reversal_share} the parts.
+   * Stores the reversal's shares, and returns the reversal as it is stored. If a single part bears
+   * all of it, its own row names that part and its order. Otherwise it is divided: its row names
+   * the receipt, and {@code reversal_share} the parts.
    */
   Reversal save(Receipt receipt, Reversal reversal) {
     Optional<ReceiptPart> onlyPart =
         receipt.parts().stream()
             .filter(part -> reversal.shareOf(part) == reversal.amountMinor())
             .findFirst();
-    // The first row of a split is no part, so it can keep a reversal that concerns none.
+    // A failed refund or a won dispute without shares stays on the first row, if that holds no
+    // money, as after a split.
     boolean concernsNoPart =
         !reversal.takesMoney()
             && reversal.shares().isEmpty()
@@ -63,7 +64,7 @@ record ReversalShares(Database database) {
             reversal.shareOf(part));
       }
     }
-    return reversal.storedAs(
+    return reversal.withSharesAndFlags(
         isDivided ? reversal.shares() : Map.of(paymentId, reversal.amountMinor()),
         receipt.sharesByOrder(reversal),
         isDivided,

@@ -19,15 +19,16 @@ final class StoredReceipt {
   /** The payment rows, of which the first gives the receipt its id, provider and reference. */
   final List<Payment> rows;
 
-  /** By id. A share may lie on a row that no longer holds money. */
+  /** The reversals by id. A share may still name a row that has been dismissed. */
   final Map<String, Reversal> reversals = new TreeMap<>();
 
   final Map<String, RequestedRefund> requests = new TreeMap<>();
   final List<PendingRefund> pendingRefunds;
 
-  /** The first row's confirmation as it was stored, and as its hold's status corrects it. */
+  /** The first row's confirmation at loading. Rows that are split from it have the same. */
   private final PaymentConfirmation storedConfirmation;
 
+  /** Replaces that confirmation, because a hold may have been reported or captured since. */
   private final PaymentConfirmation confirmationByHold;
 
   StoredReceipt(
@@ -76,17 +77,15 @@ final class StoredReceipt {
         first.providerRef(),
         first.currency(),
         parts,
-        reversals.values().stream().map(reversal -> reversal.withoutLapsedShares(parts)).toList(),
+        reversals.values().stream().map(reversal -> reversal.withOnlyValidShares(parts)).toList(),
         List.copyOf(requests.values()),
         pendingRefunds.stream()
             .filter(pending -> !hasEnded(pending))
-            .map(this::onRowWithMoney)
+            .map(this::redirectedIfMerged)
             .toList());
   }
 
-  /**
-   * After a merge, the receipt's other provider may be the one that reports the refund's result.
-   */
+  /** Whether any of the receipt's providers has reported the result of this refund. */
   private boolean hasEnded(PendingRefund pending) {
     return reversals.values().stream()
         .anyMatch(
@@ -94,7 +93,7 @@ final class StoredReceipt {
                 reversal.isRefund() && reversal.reference().equals(pending.report().refundRef()));
   }
 
-  private PendingRefund onRowWithMoney(PendingRefund pending) {
+  private PendingRefund redirectedIfMerged(PendingRefund pending) {
     return new PendingRefund(
         pending.report(),
         pending.provider(),

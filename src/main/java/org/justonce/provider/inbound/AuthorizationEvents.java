@@ -1,6 +1,5 @@
 package org.justonce.provider.inbound;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +11,7 @@ import org.justonce.payment.hold.AuthorizationFact;
 import org.justonce.payment.hold.AuthorizationStatus;
 import org.justonce.payment.reversal.PaymentReversalFact;
 import org.justonce.platform.Database;
+import org.justonce.platform.NodeSingleton;
 import org.justonce.provider.PaymentEvent;
 import org.justonce.provider.PaymentEventReader;
 import org.justonce.provider.PaymentProvider;
@@ -19,28 +19,15 @@ import org.justonce.provider.PaymentProviders;
 import org.justonce.provider.checkout.CheckoutSessionStore;
 
 /** Applies providers' events to card authorization holds, in the caller's transaction. */
-@ApplicationScoped
-public class AuthorizationEvents {
-
-  private AuthorizationService authorizations;
-  private CheckoutSessionStore checkouts;
-  private PaymentProviders providers;
-  private Database database;
-
-  /** For the container. */
-  AuthorizationEvents() {}
+@NodeSingleton
+public record AuthorizationEvents(
+    AuthorizationService authorizations,
+    CheckoutSessionStore checkouts,
+    PaymentProviders providers,
+    Database database) {
 
   @Inject
-  public AuthorizationEvents(
-      AuthorizationService authorizations,
-      CheckoutSessionStore checkouts,
-      PaymentProviders providers,
-      Database database) {
-    this.authorizations = authorizations;
-    this.checkouts = checkouts;
-    this.providers = providers;
-    this.database = database;
-  }
+  public AuthorizationEvents {}
 
   /** Whether the order uses manual capture, and the provider supports authorization holds. */
   private boolean usesManualCapture(PaymentFact payment) {

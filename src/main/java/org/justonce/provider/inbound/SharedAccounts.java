@@ -84,7 +84,8 @@ public record SharedAccounts(
               .filter(
                   other ->
                       other.equals(provider)
-                          || !unappliedPayments.tryHandOver(settled.fact().at(other), provider))
+                          || !unappliedPayments.tryDismissForOtherProvider(
+                              settled.fact().at(other), provider))
               .orElse(provider);
       moveReversals(paymentRef, owner, candidates);
       return Optional.of(new PaymentEvent.Settled(settled.fact().at(owner)));

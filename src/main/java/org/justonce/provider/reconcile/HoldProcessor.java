@@ -1,6 +1,5 @@
 package org.justonce.provider.reconcile;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,6 +12,7 @@ import org.justonce.order.CaptureService;
 import org.justonce.order.ReleaseService;
 import org.justonce.payment.hold.AuthorizationSnapshot;
 import org.justonce.payment.hold.AuthorizationStatus;
+import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.StoredInstant;
 import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.ProviderLookups;
@@ -30,8 +30,12 @@ import org.justonce.recovery.Recovery;
  *
  * <p>Transaction: none is held during a call.
  */
-@ApplicationScoped
-class HoldProcessor {
+@NodeSingleton
+record HoldProcessor(
+    CaptureService captures,
+    ReleaseService releases,
+    PaymentDeliveries eventReceiver,
+    Recoveries recoveries) {
 
   private static final Duration MAX_LOOKUP_INTERVAL = Duration.ofHours(1);
 
@@ -44,25 +48,8 @@ class HoldProcessor {
   /** A hold's lookup interval is its age divided by this, between the poll interval and 1 hour. */
   private static final int AGE_DIVISOR = 10;
 
-  private CaptureService captures;
-  private ReleaseService releases;
-  private PaymentDeliveries eventReceiver;
-  private Recoveries recoveries;
-
-  /** For the container. */
-  HoldProcessor() {}
-
   @Inject
-  HoldProcessor(
-      CaptureService captures,
-      ReleaseService releases,
-      PaymentDeliveries eventReceiver,
-      Recoveries recoveries) {
-    this.captures = captures;
-    this.releases = releases;
-    this.eventReceiver = eventReceiver;
-    this.recoveries = recoveries;
-  }
+  HoldProcessor {}
 
   /**
    * Looks up all holds before acting on any. If the order's current hold has ended unnoticed, a

@@ -1,11 +1,11 @@
 package org.justonce.provider.reconcile;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Instant;
 import java.util.Optional;
 import org.justonce.platform.CallContext;
 import org.justonce.platform.Log;
+import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.StoredInstant;
 import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.PaymentProviders;
@@ -22,44 +22,24 @@ import org.justonce.provider.inbound.PaymentDeliveries;
  *
  * <p>Transaction: none.
  */
-@ApplicationScoped
-class Reconciliation implements Lane.Work {
+@NodeSingleton
+record Reconciliation(
+    PaymentProviders providers,
+    ProviderAccountStore accounts,
+    DueWork dueWork,
+    WorkItemStore items,
+    PaymentReconciler paymentReconciler,
+    PaymentDeliveries eventReceiver,
+    RefundSender refundSender,
+    HoldProcessor holdProcessor)
+    implements Lane.Work {
 
   private static final Log LOG = Log.of(Reconciliation.class);
 
   private static final int MAX_EVENT_BATCHES = 10;
 
-  private PaymentProviders providers;
-  private ProviderAccountStore accounts;
-  private DueWork dueWork;
-  private WorkItemStore items;
-  private PaymentReconciler paymentReconciler;
-  private PaymentDeliveries eventReceiver;
-  private RefundSender refundSender;
-  private HoldProcessor holdProcessor;
-
-  /** For the container. */
-  Reconciliation() {}
-
   @Inject
-  Reconciliation(
-      PaymentProviders providers,
-      ProviderAccountStore accounts,
-      DueWork dueWork,
-      WorkItemStore items,
-      PaymentReconciler paymentReconciler,
-      PaymentDeliveries eventReceiver,
-      RefundSender refundSender,
-      HoldProcessor holdProcessor) {
-    this.holdProcessor = holdProcessor;
-    this.providers = providers;
-    this.accounts = accounts;
-    this.dueWork = dueWork;
-    this.items = items;
-    this.paymentReconciler = paymentReconciler;
-    this.eventReceiver = eventReceiver;
-    this.refundSender = refundSender;
-  }
+  Reconciliation {}
 
   @Override
   public WorkItemStore.Backlog enqueueDue(String lane) {

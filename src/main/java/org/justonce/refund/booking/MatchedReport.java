@@ -25,7 +25,7 @@ record MatchedReport(
    * Two providers may report the money of one receipt. If the other one knows the refund or dispute
    * by the same id, this returns the report as that provider's.
    */
-  static PaymentReversalFact underKnownProvider(PaymentReversalFact fact, Receipt receipt) {
+  static PaymentReversalFact attributeToKnownProvider(PaymentReversalFact fact, Receipt receipt) {
     Stream<String> ofReversals =
         reversalsOfSameKind(fact, receipt)
             .filter(reversal -> reversal.reference().equals(fact.reference()))
@@ -72,10 +72,13 @@ record MatchedReport(
             .anyMatch(provider -> !provider.equals(fact.payment().provider()));
   }
 
-  /** The part that a pending refund is of: the one that we refund, or else the named order's. */
+  /**
+   * The part from which a pending refund is taken. That is the part of our request, or else the one
+   * that pays the named order, or else a possible duplicate that names that order.
+   */
   Optional<ReceiptPart> partIn(Receipt receipt) {
     String orderId = fact.payment().orderId();
-    Stream<ReceiptPart> furtherReports =
+    Stream<ReceiptPart> possibleDuplicates =
         receipt.parts().stream()
             .filter(part -> part.use() == ReceiptPart.Use.POSSIBLE_DUPLICATE)
             .filter(part -> orderId != null && orderId.equals(part.intendedOrderId()));
@@ -83,7 +86,7 @@ record MatchedReport(
         .request(fact.refundId())
         .flatMap(requested -> receipt.part(requested.partId()))
         .or(() -> receipt.allocationOf(orderId))
-        .or(furtherReports::findFirst);
+        .or(possibleDuplicates::findFirst);
   }
 
   /** Whether the provider has made several refunds for the request that the report names. */

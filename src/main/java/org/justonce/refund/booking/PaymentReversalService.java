@@ -97,7 +97,7 @@ public record PaymentReversalService(
             && before.request(fact.refundId()).isEmpty()
             && refunds.find(fact.refundId()).isPresent();
     PaymentReversalFact own = namesRefundOfOtherReceipt ? fact.withRefundId(null) : fact;
-    MatchedReport report = match(MatchedReport.underKnownProvider(own, before));
+    MatchedReport report = match(MatchedReport.attributeToKnownProvider(own, before));
     if (report.hasAmountMismatch() || report.contradictsFailure()) {
       return report.hasAmountMismatch() ? AMOUNT_MISMATCH : UNMATCHED;
     }
@@ -202,8 +202,8 @@ public record PaymentReversalService(
   }
 
   /**
-   * The refunds that an operator has recorded without the provider's id, and that the report may be
-   * of. They have our id instead.
+   * The refunds that an operator has recorded by hand, and that the report may be of. They are
+   * stored under our id, because the provider's was not known.
    */
   private static List<Reversal> operatorsRefundsOf(Receipt receipt, PaymentFact money) {
     return receipt.reversals().stream()
@@ -214,8 +214,8 @@ public record PaymentReversalService(
   }
 
   /**
-   * Gives the provider's id to an operator's refund. That is the one with our id in the report or,
-   * without such an id, the first candidate.
+   * Recognises the report as a refund that an operator has recorded by hand, and gives that refund
+   * the provider's id. It is found by our id in the report, or else is the first candidate.
    */
   private MatchedReport linkToOperatorsRefund(MatchedReport report, List<Reversal> candidates) {
     PaymentReversalFact fact = report.fact();
@@ -281,7 +281,8 @@ public record PaymentReversalService(
       MatchedReport report, Optional<Order> namedOrder, Arrival arrival) {
     PaymentReversalFact fact = report.fact();
     Optional<PaymentReversal> known = report.booked();
-    // One that was reported before its order existed stays without it until the payment is known.
+    // A reversal that was reported before its order existed gets no order until its payment is
+    // known.
     boolean waitsForPayment =
         known.filter(reversal -> reversal.isUnassignedOf(fact.payment())).isPresent();
     Optional<Order> order =
@@ -326,7 +327,8 @@ public record PaymentReversalService(
       return recordedIf(ReversalAssignment.awaitsResponse(after, reversal));
     }
     if (after.sharesByOrder(reversal).isEmpty()) {
-      // No order hears of it, so an operator does, unless unapplied money stops or starts waiting.
+      // No order gets an event, so an operator reviews it. That is not needed if it completes the
+      // refund of an unapplied payment, or makes a payment unapplied again.
       Predicate<ReceiptPart> isMarked = part -> part.use() == Use.MARKED_REFUNDED;
       Predicate<ReceiptPart> waitsAgain =
           part -> reversal.isRefund() && before.isReturned(part) && !isMarked.test(part);

@@ -99,11 +99,11 @@ public class RefundOutcomeService {
     if (!refund.isToBeSent()) {
       return false;
     }
-    if (refund.amountMinor() <= refundableMinorWithout(refund, receipt.current())) {
+    if (refund.amountMinor() <= refundableMinorIgnoring(refund, receipt.current())) {
       refund.recordFirstAttempt(StoredInstant.now());
       return true;
     }
-    if (refund.wasSent() || findUnlinked(refund, receipt.current()).isPresent()) {
+    if (refund.wasSent() || findReportWithoutRequest(refund, receipt.current()).isPresent()) {
       LOG.warn("Refund " + id + " needs an operator: less is left of its payment");
       refund.leaveToOperator();
     } else {
@@ -112,7 +112,7 @@ public class RefundOutcomeService {
     return false;
   }
 
-  private long refundableMinorWithout(Refund refund, Receipt receipt) {
+  private long refundableMinorIgnoring(Refund refund, Receipt receipt) {
     String partId = receipt.request(refund.id()).orElseThrow().partId();
     if (refund.orderId() == null) {
       return receipt
@@ -125,10 +125,11 @@ public class RefundOutcomeService {
   }
 
   /**
-   * Finds a reported refund of the same receipt and amount that is linked to no request. It must be
-   * newer than this request, or carry one of our refund ids, as after a database restore.
+   * Finds a reported refund that may be the result of this request: it has the same receipt and
+   * amount, and belongs to no other request. Unless it carries one of our ids, as after a database
+   * restore, it must not be older than the request or be of another order.
    */
-  private Optional<PaymentReversal> findUnlinked(Refund refund, Receipt receipt) {
+  private Optional<PaymentReversal> findReportWithoutRequest(Refund refund, Receipt receipt) {
     Predicate<Reversal> isOfOtherOrder =
         other ->
             Stream.concat(Stream.of(other.namedOrderId()), other.bookedOnOrders().keySet().stream())
@@ -208,7 +209,7 @@ public class RefundOutcomeService {
           refund.toFact(Change.ofRefundStatus(status), failureCode),
           Arrival.byNobody());
     } else {
-      bookReportsThatWaited(refund, receipt);
+      bookWaitingReports(refund, receipt);
     }
   }
 
@@ -229,7 +230,7 @@ public class RefundOutcomeService {
       history.noted(order.id(), refund.toHistoryNote("refund-failed", arrival), now);
       orders.appendReversalEvent(order, refund.toFact(Change.REFUND_FAILED, failureCode), 0, now);
     }
-    bookReportsThatWaited(refund, receipt);
+    bookWaitingReports(refund, receipt);
   }
 
   /** Books the refund's result on its receipt, as the provider's report of it would. */
@@ -238,8 +239,8 @@ public class RefundOutcomeService {
     Instant now = StoredInstant.now();
     String reversalId = receipt.tryAddReversal(result, now).orElse(null);
     if (reversalId == null) {
-      // A concurrent report, which names another payment, has just booked this refund.
-      bookReportsThatWaited(refund, receipt);
+      // A concurrent webhook has just booked this refund, on the receipt of another payment.
+      bookWaitingReports(refund, receipt);
       return;
     }
     refund.applyResult(result, now);
@@ -247,21 +248,19 @@ public class RefundOutcomeService {
     Receipt assigned =
         ReversalAssignment.assignReported(receipt.current(), reversalId, Optional.empty());
     bookkeeper.book(
-        receipt,
-        assignReportsThatWaited(refund, assigned),
-        new Report(reversalId, result, arrival));
+        receipt, assignWaitingReports(refund, assigned), new Report(reversalId, result, arrival));
   }
 
-  private void bookReportsThatWaited(Refund refund, LockedReceipt receipt) {
+  private void bookWaitingReports(Refund refund, LockedReceipt receipt) {
     refund.copyTo(receipt);
-    bookkeeper.book(
-        receipt, assignReportsThatWaited(refund, receipt.current()), Arrival.byNobody());
+    bookkeeper.book(receipt, assignWaitingReports(refund, receipt.current()), Arrival.byNobody());
   }
 
   /**
-   * A report without our id stays unassigned while it could be of this refund. That is now known.
+   * A reported refund without our id stays unassigned while it may be the result of this request.
+   * The request now has the provider's id or has ended, so such reports can be assigned.
    */
-  private static Receipt assignReportsThatWaited(Refund refund, Receipt receipt) {
+  private static Receipt assignWaitingReports(Refund refund, Receipt receipt) {
     return ReversalAssignment.assign(
         receipt,
         other ->
@@ -299,7 +298,7 @@ public class RefundOutcomeService {
     String refundRef = reference == null ? refund.refundRef() : Nfc.normalize(reference);
     Optional<PaymentReversal> reported =
         refundRef == null
-            ? findUnlinked(refund, receipt.current())
+            ? findReportWithoutRequest(refund, receipt.current())
             : reversals.find(refund.provider(), refundRef);
     boolean hasFailed = reported.filter(other -> other.reversedMinor() == 0).isPresent();
     if (isRefunded && (hasFailed || belongsToOtherRefund(refund, receipt, refundRef, reported))) {
@@ -343,12 +342,13 @@ public class RefundOutcomeService {
     if (refund.orderId() != null) {
       history.noted(refund.orderId(), refund.toHistoryNote("refunded", arrival));
     }
-    bookReportsThatWaited(refund, receipt);
+    bookWaitingReports(refund, receipt);
   }
 
   /**
-   * Whether another request has the provider's id, or the reported refund is of other money. That
-   * is so unless it has this request's amount, and its receipt or order. The id may be null.
+   * Whether the provider's id, which may be null, cannot be this refund's. Either another request
+   * has it, or the refund that was reported under it does not match. A match needs the same amount,
+   * and the same receipt or order.
    */
   private boolean belongsToOtherRefund(
       Refund refund, LockedReceipt receipt, String refundRef, Optional<PaymentReversal> reported) {

@@ -41,8 +41,8 @@ public record UnappliedRefundService(
 
   /**
    * Plans a refund of all that is left of an unapplied payment. A repeated request gets that
-   * refund, unless it has failed. The whole payment is at risk, since winning a dispute makes more
-   * of it refundable.
+   * refund, unless it has failed. The whole payment counts towards the approval threshold, since
+   * winning a dispute makes more of it refundable.
    *
    * <p>Rejected: 404 {@code payment-not-found}; 409 {@code payment-state-conflict}.
    */
