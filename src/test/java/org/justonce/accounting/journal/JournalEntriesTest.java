@@ -197,7 +197,7 @@ class JournalEntriesTest extends JournalFixture {
   @Test
   void aProvidersExcessOverAClaimIsReceivedByItsChannel() {
     String order = invoice(700);
-    claim("tx", order, 700);
+    recordByShop("tx", order, 700);
     transfer("tx", order, 800);
 
     assertThat(entries(0))

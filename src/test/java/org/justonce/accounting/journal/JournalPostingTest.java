@@ -73,7 +73,7 @@ class JournalPostingTest extends JournalFixture {
                       order ->
                           CompletableFuture.runAsync(
                               () -> {
-                                claim(order, order, 100);
+                                recordByShop(order, order, 100);
                                 shop.services.journalJobs.post();
                               },
                               threads))
