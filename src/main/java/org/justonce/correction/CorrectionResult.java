@@ -20,7 +20,7 @@ public sealed interface CorrectionResult {
    * Plans a correction. Its amount, plus each change of a write-off, is compared with the approval
    * threshold.
    *
-   * @param amountMinor 0 for a mere write-off, which then shows the amount that it writes off
+   * @param amountMinor 0 for a pure write-off; the plan then shows the written-off amount
    */
   static Plan<CorrectionResult> planned(
       List<OrderEffect> effects, long amountMinor, String currency, Runnable change) {

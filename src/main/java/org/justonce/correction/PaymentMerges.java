@@ -50,8 +50,9 @@ public record PaymentMerges(
   public PaymentMerges {}
 
   /**
-   * An unconfirmed payment is kept rather than a provider's report. If both or neither are
-   * confirmed, the one that pays an order is kept.
+   * Either of the two may be kept. An unconfirmed payment is kept rather than a provider's report,
+   * because it has paid the order. If both or neither are confirmed, one that pays an order is
+   * kept.
    */
   Plan<CorrectionResult> plan(Correction.Merge merge, Decision decision) {
     List<String> ids = List.of(merge.targetId(), merge.paymentId());
@@ -81,28 +82,31 @@ public record PaymentMerges(
 
   private Plan<CorrectionResult> plan(
       Map<String, LockedReceipt> receipts, Payment kept, Payment duplicate, Decision decision) {
-    Receipt ofKept = receipts.get(kept.id()).current();
-    Receipt ofDuplicate = receipts.get(duplicate.id()).current();
-    boolean isOneReceipt = ofKept.id().equals(ofDuplicate.id());
-    if (ofKept.part(kept.id()).isEmpty() || ofDuplicate.part(duplicate.id()).isEmpty()) {
+    Receipt keptReceipt = receipts.get(kept.id()).current();
+    Receipt otherReceipt = receipts.get(duplicate.id()).current();
+    boolean isOneReceipt = keptReceipt.id().equals(otherReceipt.id());
+    if (keptReceipt.part(kept.id()).isEmpty() || otherReceipt.part(duplicate.id()).isEmpty()) {
       return isOneReceipt
           ? repeated()
           : conflict("A payment that was dismissed or split holds no money.");
     }
+    // Only the provider's report of an unconfirmed payment may have another amount.
     boolean isConfirmation = kept.mayBeUnconfirmed() && !duplicate.mayBeUnconfirmed();
-    if (!isConfirmation
-        && (!kept.amountMinor().equals(duplicate.amountMinor())
-            || (isOneReceipt
-                && (duplicate.splitFrom() != null || duplicate.confirmation() != null)))) {
+    // Within one receipt, only a provider's further report can be a duplicate. A split's share, or
+    // a
+    // payment that a shop has recorded, is money of its own.
+    boolean isFurtherReport = duplicate.splitFrom() == null && duplicate.confirmation() == null;
+    boolean hasSameAmount = kept.amountMinor().equals(duplicate.amountMinor());
+    if (!isConfirmation && (!hasSameAmount || (isOneReceipt && !isFurtherReport))) {
       return conflict("These payments differ in amount, or are parts of one transfer.");
     }
-    if ((!isOneReceipt && ofKept.parts().size() > 1)
-        || ofDuplicate.part(duplicate.id()).orElseThrow().use()
-            == ReceiptPart.Use.MARKED_REFUNDED) {
+    ReceiptPart.Use duplicateUse = otherReceipt.part(duplicate.id()).orElseThrow().use();
+    if ((!isOneReceipt && keptReceipt.parts().size() > 1)
+        || duplicateUse == ReceiptPart.Use.MARKED_REFUNDED) {
       return conflict("One of the payments has other parts, or is marked as refunded.");
     }
-    List<Reversal> copies = isOneReceipt ? List.of() : copiesOf(ofKept, ofDuplicate);
-    if (!isOneReceipt && hasUnclearCopy(ofKept, ofDuplicate, copies)) {
+    List<Reversal> copies = isOneReceipt ? List.of() : copiesOf(keptReceipt, otherReceipt);
+    if (!isOneReceipt && hasPossibleCopy(keptReceipt, otherReceipt, copies)) {
       return conflict(
           "Both providers have reported a refund or dispute that may be the same, and could count twice.");
     }
@@ -111,14 +115,14 @@ public record PaymentMerges(
     // may need the provider's real reference in order to succeed.
     boolean allowsPendingRefund =
         isConfirmation
-            && ofKept.provider().equals(ofDuplicate.provider())
-            && ofKept.unassignedMinor() == 0;
-    Optional<Refusal> ofKeptRefunds =
-        ofKept.refusalToUse(kept.id()).filter(any -> !isOneReceipt && !allowsPendingRefund);
-    Optional<Refusal> ofProvider =
-        order.flatMap(paid -> providerTenants.rejectionFor(ofDuplicate.provider(), paid.tenant()));
+            && keptReceipt.provider().equals(otherReceipt.provider())
+            && keptReceipt.unassignedMinor() == 0;
+    Optional<Refusal> keptRefusal =
+        keptReceipt.refusalToUse(kept.id()).filter(any -> !isOneReceipt && !allowsPendingRefund);
+    Optional<Refusal> providerRefusal =
+        order.flatMap(paid -> providerTenants.rejectionFor(otherReceipt.provider(), paid.tenant()));
     Optional<Refusal> rejection =
-        ofDuplicate.refusalToUse(duplicate.id()).or(() -> ofKeptRefunds).or(() -> ofProvider);
+        otherReceipt.refusalToUse(duplicate.id()).or(() -> keptRefusal).or(() -> providerRefusal);
     if (rejection.isPresent()) {
       return rejected(rejection.get());
     }
@@ -127,32 +131,30 @@ public record PaymentMerges(
     Set<OrderEffect> effects = new LinkedHashSet<>();
     orders.lock(kept.relatedOrderId()).ifPresent(own -> effects.add(own.effectOf(changeMinor, 0)));
     effects.addAll(allocations.effectsOfUnapplying(duplicate));
-    // The surviving receipt has the provider and reference to which later refunds are sent. It is
-    // the duplicate's if that confirms the kept payment, or has further parts.
+    // Both rows end up in one receipt, to whose provider and reference later refunds are sent. That
+    // is the duplicate's receipt if it has the provider's real data, or has further parts.
     boolean keptReceiptSurvives =
-        !isConfirmation && !isOneReceipt && ofDuplicate.parts().size() == 1;
+        !isConfirmation && !isOneReceipt && otherReceipt.parts().size() == 1;
     return planned(
         List.copyOf(effects),
         Math.max(kept.amountMinor(), duplicate.amountMinor()),
         kept.currency(),
         () -> {
           Arrival arrival = Arrival.byOperator(decision);
-          LockedReceipt merged = receipts.get(duplicate.id());
-          for (Reversal copy : copies) {
-            bookkeeper.remove(merged, copy, arrival);
-          }
+          LockedReceipt survivor = receipts.get((keptReceiptSurvives ? kept : duplicate).id());
+          LockedReceipt absorbed = receipts.get((keptReceiptSurvives ? duplicate : kept).id());
+          copies.forEach(copy -> bookkeeper.remove(receipts.get(duplicate.id()), copy, arrival));
           allocations.unapply(duplicate, decision);
           if (keptReceiptSurvives) {
-            // This is booked before the merge, so that the events for the duplicate's order still
-            // name its provider.
-            bookkeeper.book(merged, arrival);
-            merged = receipts.get(kept.id());
+            // The events for the duplicate's order must still name its provider, so it is booked
+            // now.
+            bookkeeper.book(absorbed, arrival);
           }
           if (!isOneReceipt) {
-            merged.absorb(receipts.get((keptReceiptSurvives ? duplicate : kept).id()));
+            survivor.absorb(absorbed);
           }
-          unconfirmedPayments.merge(merged, kept, duplicate, keptMinor, decision, arrival);
-          bookkeeper.book(merged, arrival);
+          unconfirmedPayments.merge(survivor, kept, duplicate, keptMinor, decision, arrival);
+          bookkeeper.book(survivor, arrival);
         });
   }
 
@@ -164,7 +166,7 @@ public record PaymentMerges(
         .toList();
   }
 
-  private static boolean hasUnclearCopy(Receipt first, Receipt second, List<Reversal> copies) {
+  private static boolean hasPossibleCopy(Receipt first, Receipt second, List<Reversal> copies) {
     return second.reversals().stream()
         .filter(reversal -> !copies.contains(reversal))
         .anyMatch(reversal -> first.reversals().stream().anyMatch(reversal::mayBeCopyOf));

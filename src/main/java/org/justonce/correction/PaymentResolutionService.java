@@ -64,9 +64,9 @@ public record PaymentResolutionService(
    *
    * <p>Rejected: 404 {@code payment-not-found}, {@code order-not-found}; 409 {@code
    * payment-state-conflict}, {@code order-state-conflict}, {@code payment-reference-used}; 422
-   * {@code amount-mismatch}.
+   * {@code amount-mismatch}, {@code provider-not-allowed}.
    *
-   * @param found null for a payment with readable data
+   * @param found the reference and amount that the operator supplies; null for a readable payment
    * @param rule any rule but {@code MUST_FIT} also accepts money that is partly refunded or
    *     disputed
    */
@@ -119,9 +119,9 @@ public record PaymentResolutionService(
   }
 
   /**
-   * Plans applying a readable payment. What only the operator asserts counts towards the approval
-   * threshold ("at risk"): an accepted difference, or the whole payment unless its provider has
-   * reported it for this order.
+   * Plans applying a readable payment. The amount that the operator vouches for counts towards the
+   * approval threshold ("at risk"). If the provider has reported the payment for this very order,
+   * only the difference from what is left of the payment counts.
    */
   Plan<ResolutionResult> planAllocation(
       LockedReceipt locked,
@@ -153,16 +153,13 @@ public record PaymentResolutionService(
           });
     }
     OrderEffect effect = order.effectOf(part.amountMinor(), rule);
-    boolean isReportedForOrder =
-        order.id().equals(payment.namedOrderId())
-            && payment.door() != Door.OPERATOR
-            && !payment.isShare()
-            && !Payment.ALLOCATION_REVERSED.equals(payment.reason());
-    long reportedMinor = isReportedForOrder ? receipt.refundableMinor(part) : 0;
-    boolean settlesOrder = requestedRule == AmountRule.ACCEPT_DIFFERENCE || reversedMinor > 0;
-    long creditedMinor = settlesOrder ? effect.outstandingMinor() : part.amountMinor();
-    long differenceMinor = Math.abs(creditedMinor - reportedMinor);
-    long atRiskMinor = Math.max(differenceMinor, isReportedForOrder ? 0 : part.amountMinor());
+    // Accepting a difference, or money that has partly gone back, vouches for all that is due.
+    boolean acceptsLess = requestedRule == AmountRule.ACCEPT_DIFFERENCE || reversedMinor > 0;
+    long vouchedMinor = acceptsLess ? effect.outstandingMinor() : part.amountMinor();
+    long atRiskMinor =
+        isReportedFor(order, payment)
+            ? Math.abs(vouchedMinor - receipt.refundableMinor(part))
+            : Math.max(vouchedMinor, part.amountMinor());
     return Plan.of(
         order.riskOf(effect, part.amountMinor(), atRiskMinor),
         () -> {
@@ -170,6 +167,13 @@ public record PaymentResolutionService(
           bookkeeper.book(locked, arrival);
           return resolved(payment);
         });
+  }
+
+  private static boolean isReportedFor(Order order, Payment payment) {
+    return order.id().equals(payment.namedOrderId())
+        && payment.door() != Door.OPERATOR
+        && !payment.hasGeneratedRef()
+        && !Payment.ALLOCATION_REVERSED.equals(payment.reason());
   }
 
   private Plan<ResolutionResult> planReplacement(
@@ -186,7 +190,7 @@ public record PaymentResolutionService(
           if (payment.execute() instanceof PaymentResult.Refused refused) {
             return new ResolutionResult.Refused(refused.refusal());
           }
-          unreadable.settleAs(payments.find(fact).orElseThrow(), decision, StoredInstant.now());
+          unreadable.dismissFor(payments.find(fact).orElseThrow(), decision, StoredInstant.now());
           history.resolved(order, unreadable, decision, StoredInstant.now());
           return resolved(unreadable);
         };

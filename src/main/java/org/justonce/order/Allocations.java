@@ -57,7 +57,7 @@ public record Allocations(
     PaymentFact fact = payment.factFor(order.id());
     if (payments.hasReference(order.id(), payment.providerRef())) {
       // Two providers can use the same reference, but an order has each reference once.
-      payment.settleAs(receipt.addRenamedCopy(payment, order.id(), now), decision, now);
+      payment.dismissFor(receipt.addRenamedCopy(payment, order.id(), now), decision, now);
     } else {
       payment.applyTo(order.id(), decision, now);
     }
@@ -67,7 +67,7 @@ public record Allocations(
       history.resolved(order, payment, decision, now);
     }
     if (order.isManualCapture()) {
-      // The payment may be a hold's capture. A refund that only released the rest is then deleted.
+      // A provider may report a hold's uncaptured rest as a refund. This deletes such a refund.
       authorizations.releaseUnneeded(order);
       receipt.reloadReversals();
     }
@@ -119,11 +119,11 @@ public record Allocations(
   public void unapply(Payment payment, Decision decision) {
     Arrival arrival = Arrival.byOperator(decision);
     Optional<Order> paid = orders.lock(payment.orderId());
-    paid.ifPresent(order -> reverse(payment, order, Payment.ALLOCATION_REVERSED, arrival));
+    paid.ifPresent(order -> takeFromOrder(payment, order, Payment.ALLOCATION_REVERSED, arrival));
   }
 
   /** Takes a payment from its order. The order's write-off relied on it, and is undone too. */
-  public void reverse(Payment payment, Order order, String reason, Arrival arrival) {
+  public void takeFromOrder(Payment payment, Order order, String reason, Arrival arrival) {
     payment.unapply(reason);
     order.add(-payment.amountMinor(), -order.amounts().writtenOffMinor());
     history.noted(order, Payment.ALLOCATION_REVERSED, payment, payment.amountMinor(), arrival);

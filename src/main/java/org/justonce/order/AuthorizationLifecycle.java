@@ -66,7 +66,7 @@ record AuthorizationLifecycle(
     publish(order, hold, "order.authorized", "", JSON.createObjectBuilder());
   }
 
-  /** Finds the order's unconfirmed payment that is really this hold. */
+  /** Finds a payment that the shop has recorded for the order, though it is only this hold. */
   Optional<Payment> findUnconfirmedPayment(Order order, PaymentAuthorization hold) {
     return orders.paymentsOf(order).stream()
         .filter(
@@ -120,8 +120,8 @@ record AuthorizationLifecycle(
     }
   }
 
-  /** Rejects a reported payment that is only an uncaptured hold. */
-  Optional<Refusal> rejectIfUncaptured(Order order, PaymentFact fact, Door channel) {
+  /** Why a shop's or operator's payment is rejected, if it is only an uncaptured hold. */
+  Optional<Refusal> refusalIfUncaptured(Order order, PaymentFact fact, Door channel) {
     return holdsOf(order).stream()
         .filter(hold -> !channel.isFromProvider() && !hold.is(AuthorizationStatus.CAPTURED))
         .filter(hold -> hold.status().isActive() ? hold.isMeantBy(fact) : hold.matches(fact))

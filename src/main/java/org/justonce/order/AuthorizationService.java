@@ -130,7 +130,7 @@ public record AuthorizationService(
       LockedReceipt receipt = locks.lock(paymentId);
       Payment payment = receipt.payment(paymentId);
       payment.setConfirmation(PaymentConfirmation.OPEN);
-      allocations.reverse(payment, order, "not-captured", arrival);
+      allocations.takeFromOrder(payment, order, "not-captured", arrival);
       payment.end(
           ResolutionAction.DISMISS,
           Decision.byProvider(payment.provider(), "Its authorization has ended without a capture."),

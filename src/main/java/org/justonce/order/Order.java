@@ -285,9 +285,7 @@ public class Order {
 
   /** Why the order takes no payment of any amount; empty if it waits for one. */
   Optional<Refusal> refusalUnlessWaiting() {
-    return status == OrderStatus.INVENTORY_RESERVED
-        ? Optional.empty()
-        : Optional.of(stateConflict());
+    return isWaiting() ? Optional.empty() : Optional.of(stateConflict());
   }
 
   Refusal stateConflict() {

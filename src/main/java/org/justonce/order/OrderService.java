@@ -310,7 +310,7 @@ public class OrderService {
 
   /**
    * Expires an order that still waits for its payment after its expiry time, and releases its
-   * stock, once, on however many nodes it is called. The database's clock judges.
+   * stock, once, on however many nodes it is called. Expiry uses the database's clock.
    *
    * <p>A payment or cancellation that holds the order's row wins; nothing is changed then. A {@link
    * ProviderWait} postpones the expiry for a bounded time.

@@ -86,9 +86,9 @@ record OrderSettlement(
     }
 
     // If the reference is that of an unapplied payment, the order may be able to take it over.
-    Optional<LockedReceipt> waiting = lockWaitingPayment(attempt, caseIfNew, verdict);
-    if (waiting.isPresent()) {
-      return applyWaitingPayment(attempt, waiting.get(), verdict.payment().id());
+    Optional<LockedReceipt> toTakeOver = lockUnappliedPayment(attempt, caseIfNew, verdict);
+    if (toTakeOver.isPresent()) {
+      return takeOverUnapplied(attempt, toTakeOver.get(), verdict.payment().id());
     }
     if (arrival.door().isFromProvider()) {
       result = keepReport(attempt, caseIfNew, result);
@@ -97,9 +97,7 @@ record OrderSettlement(
     return result;
   }
 
-  /**
-   * The result of each case. If it is a rejection, {@link #settle} still keeps a provider's money.
-   */
+  /** The result of each case. After a rejection, {@link #settle} keeps a provider's money. */
   private PaymentResult decide(Attempt attempt, Verdict verdict) {
     Order order = attempt.order();
     PaymentFact fact = attempt.fact();
@@ -117,7 +115,7 @@ record OrderSettlement(
               : new Refused(order.amountMismatch());
       case WRONG_PROVIDER ->
           new Refused(providerTenants.rejectionFor(fact.provider(), order.tenant()).orElseThrow());
-      case ONLY_HELD -> new Refused(holds.rejectIfUncaptured(order, fact, channel).orElseThrow());
+      case ONLY_HELD -> new Refused(holds.refusalIfUncaptured(order, fact, channel).orElseThrow());
     };
   }
 
@@ -128,7 +126,7 @@ record OrderSettlement(
     if (providerTenants.rejectionFor(attempt.fact().provider(), order.tenant()).isPresent()) {
       return PaymentCase.WRONG_PROVIDER;
     }
-    if (holds.rejectIfUncaptured(order, attempt.fact(), channel).isPresent()) {
+    if (holds.refusalIfUncaptured(order, attempt.fact(), channel).isPresent()) {
       return PaymentCase.ONLY_HELD;
     }
     if (order.isWaiting() || channel == Door.OPERATOR) {
@@ -191,7 +189,7 @@ record OrderSettlement(
   }
 
   /** Locks the unapplied payment with the attempt's reference, if the order can take it over. */
-  private Optional<LockedReceipt> lockWaitingPayment(
+  private Optional<LockedReceipt> lockUnappliedPayment(
       Attempt attempt, PaymentCase caseIfNew, Verdict verdict) {
     return caseIfNew == PaymentCase.NEW_AND_FITTING && verdict.payment() != null
         ? unapplied.lockForTakeOver(
@@ -199,7 +197,7 @@ record OrderSettlement(
         : Optional.empty();
   }
 
-  private PaymentResult applyWaitingPayment(
+  private PaymentResult takeOverUnapplied(
       Attempt attempt, LockedReceipt receipt, String paymentId) {
     Order order = attempt.order();
     Arrival arrival = attempt.arrival();
@@ -246,7 +244,7 @@ record OrderSettlement(
     PaymentCase caseIfNew = caseIfNew(attempt);
     Verdict verdict = lookUp(attempt, caseIfNew);
     if (verdict.paymentCase() == PaymentCase.NEW_AND_FITTING
-        || lockWaitingPayment(attempt, caseIfNew, verdict).isPresent()) {
+        || lockUnappliedPayment(attempt, caseIfNew, verdict).isPresent()) {
       OrderEffect effect = order.effectOf(fact.amountMinor(), rule);
       long atRiskMinor = fact.amountMinor() + effect.writeOffMinor();
       return Plan.of(order.riskOf(effect, fact.amountMinor(), atRiskMinor), execution);

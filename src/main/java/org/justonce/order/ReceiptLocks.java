@@ -17,8 +17,8 @@ import org.justonce.platform.Identifiers;
 import org.justonce.platform.NodeSingleton;
 
 /**
- * Locks and loads receipts for a change: first their orders by id, then the first row of each
- * receipt by id. An order that joins a receipt meanwhile is locked when it is written. If that
+ * Locks and loads receipts for a change: first their orders, then the first row of each receipt,
+ * both sorted by id. An order that joins a receipt meanwhile is locked when it is written. If that
  * deadlocks, the database rolls one transaction back, and its caller retries.
  */
 @NodeSingleton
@@ -45,7 +45,7 @@ public record ReceiptLocks(OrderStore orders, ReceiptStore receipts) {
    */
   public Map<String, LockedReceipt> lock(List<String> paymentIds, List<String> orderIds) {
     List<LockTargets> targets = targetsOf(paymentIds.stream());
-    // The empty id stands for no order, which must be locked too; see OrderStore.lock.
+    // The empty id makes it touch the table of orders first in any case, as Derby needs.
     Set<String> allOrderIds = new TreeSet<>(List.of(""));
     orderIds.forEach(id -> allOrderIds.add(Identifiers.inSmallLetters(id)));
     targets.forEach(receipt -> allOrderIds.addAll(receipt.orderIds()));

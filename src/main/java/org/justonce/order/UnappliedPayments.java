@@ -160,7 +160,7 @@ public record UnappliedPayments(
         || receipts.paymentIdOf(recorded.at(otherProvider)).isPresent()) {
       return false;
     }
-    payment.settleAs(
+    payment.dismissFor(
         null,
         Decision.byProvider(
             payment.provider(), "It is booked at " + otherProvider + ", which shares the account."),

@@ -154,7 +154,8 @@ public record UnconfirmedPayments(
     }
     // A kept row from another receipt is linked to its duplicate, so that the daily totals count
     // the two once.
-    duplicate.settleAs(receipt.hasAbsorbed(kept.id()) ? kept : null, decision, StoredInstant.now());
+    duplicate.dismissFor(
+        receipt.hasAbsorbed(kept.id()) ? kept : null, decision, StoredInstant.now());
     if (duplicate.amountMinor() > keptMinor) {
       receipt.addShare(
           duplicate, kept.relatedOrderId(), duplicate.amountMinor() - keptMinor, Payment.REMAINDER);

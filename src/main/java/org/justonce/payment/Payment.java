@@ -26,9 +26,12 @@ import org.justonce.platform.SqlChange;
 import org.justonce.platform.StoredInstant;
 
 /**
- * One row of a {@link Receipt}. The first row records the report that money has arrived. Unless it
- * is dismissed, a row is also a part of the receipt: applied to one order, or unapplied with its
- * reason. A plain payment is a single row.
+ * One row of a {@link Receipt}. A plain payment is a single row, which is applied to its order.
+ *
+ * <p>Only an applied row has an {@code orderId}. Any other row has a reason, and may have an {@code
+ * intendedOrderId}, whose tenant owns it. A dismissed row holds no money: it was split into further
+ * rows, was replaced by the row {@code settledAs}, or was never received. Whoever changes the
+ * status after the insert is noted in {@code resolvedBy}: an operator, a shop or the provider.
  */
 @Entity
 @Table(name = "payment")
@@ -42,14 +45,14 @@ public class Payment {
     UNAPPLIED,
     /** It was sent back. */
     REFUNDED,
-    /** An operator has found that no money of its own is behind it, or has split it. */
+    /** It is a duplicate, was never received, or has been split. */
     DISMISSED
   }
 
   /** The reason of an unapplied payment that belongs to somebody else on the same account. */
   public static final String OTHER_APPLICATION = "other-application";
 
-  /** The reason of a share that a split applies at once, having checked the whole payment. */
+  /** The reason of a split's share, between its insert and being applied to its order. */
   public static final String SHARE = "split";
 
   /** The reason of the share that a split has left over. */
@@ -98,11 +101,11 @@ public class Payment {
   private String intendedOrderId;
 
   /**
-   * When the payment is taken from an order, {@code intendedOrderId} becomes that order. This then
-   * keeps the order that the sender named, or "" for none. Otherwise it is null.
+   * Preserves the order that the sender named ("" for none), while {@code intendedOrderId} is
+   * instead the order from which the payment was taken. At all other times it is null.
    */
   @Column(name = "named_order_id")
-  private String namedOrderId;
+  private String savedNamedOrderId;
 
   /** Null for a provider's report, and for any payment that release 1.1.0 or earlier recorded. */
   @Column(name = "claim")
@@ -250,7 +253,7 @@ public class Payment {
     copy.splitId = row.getString("split_id");
     copy.orderId = row.getString("order_id");
     copy.intendedOrderId = row.getString("claimed_order_id");
-    copy.namedOrderId = row.getString("named_order_id");
+    copy.savedNamedOrderId = row.getString("named_order_id");
     copy.reason = row.getString("reason");
     copy.resolvedBy = row.getString("resolved_by");
     copy.resolutionNote = row.getString("resolution_note");
@@ -293,7 +296,7 @@ public class Payment {
 
   /** Whether it has never paid an order, and at most its provider has sent it back. */
   public boolean isUndecided() {
-    return namedOrderId == null
+    return savedNamedOrderId == null
         && (status == Status.UNAPPLIED
             || (status == Status.REFUNDED && resolvedBy.startsWith(Decision.PROVIDER_PREFIX)));
   }
@@ -304,7 +307,7 @@ public class Payment {
 
   /** Also true for a shop's payment from 1.1.0, which did not store whether it was confirmed. */
   public boolean mayBeUnconfirmed() {
-    return confirmation == null ? !door.isFromProvider() && !isShare() : isUnconfirmed();
+    return confirmation == null ? !door.isFromProvider() && !hasGeneratedRef() : isUnconfirmed();
   }
 
   public PaymentConfirmation confirmation() {
@@ -320,8 +323,8 @@ public class Payment {
     amountMinor = correctedMinor;
   }
 
-  /** Whether the row shares its provider's reference with an earlier row of its receipt. */
-  public boolean isShare() {
+  /** Whether it is a split's share or a further report, with a reference such as tx-1#share-2. */
+  public boolean hasGeneratedRef() {
     return sharedRef != null;
   }
 
@@ -351,7 +354,7 @@ public class Payment {
 
   /** The reference by which the provider knows the payment. */
   public String reportedRef() {
-    return isShare() ? sharedRef : providerRef;
+    return hasGeneratedRef() ? sharedRef : providerRef;
   }
 
   public boolean isOfOtherApplication() {
@@ -378,14 +381,14 @@ public class Payment {
     if (action == ResolutionAction.DISMISS
         && isReadable()
         && !isUnconfirmed()
-        && (!isShare() || splitId != null)) {
+        && (!hasGeneratedRef() || splitId != null)) {
       return Optional.of(
           PaymentProblem.conflict("The payment's data is readable, so it cannot be dismissed."));
     }
     return Optional.empty();
   }
 
-  /** What an operator has done with it; empty when none has. */
+  /** What was decided about it after its insert; empty if nothing was. */
   Optional<ResolutionAction> resolution() {
     if (resolvedAt == null) {
       return Optional.empty();
@@ -401,7 +404,7 @@ public class Payment {
             });
   }
 
-  /** Whether an operator has done this with it. */
+  /** Whether this action was the last decision about it. */
   public boolean isResolvedBy(ResolutionAction action) {
     return resolution().filter(action::equals).isPresent();
   }
@@ -429,7 +432,7 @@ public class Payment {
     resolve(ResolutionAction.APPLY, Status.APPLIED, decision, now);
     orderId = paidOrderId;
     intendedOrderId = namedOrderId();
-    namedOrderId = null;
+    savedNamedOrderId = null;
   }
 
   /**
@@ -441,9 +444,9 @@ public class Payment {
     intendedOrderId = problem == PaymentProblem.PROVIDER_NOT_ALLOWED ? null : intendedOrderId;
   }
 
-  /** Takes the payment from its order, whose balance the caller changes. It keeps that tenant. */
+  /** Takes the payment from its order, which becomes its intended one, and changes no balance. */
   public void unapply(String reasonCode) {
-    namedOrderId = Objects.requireNonNullElse(namedOrderId(), "");
+    savedNamedOrderId = Objects.requireNonNullElse(namedOrderId(), "");
     intendedOrderId = orderId;
     orderId = null;
     reason = reasonCode;
@@ -455,7 +458,7 @@ public class Payment {
    *
    * @throws IllegalStateException when {@link #refusalTo} would refuse
    */
-  public void settleAs(Payment settled, Decision decision, Instant now) {
+  public void dismissFor(Payment settled, Decision decision, Instant now) {
     resolve(ResolutionAction.APPLY, Status.DISMISSED, decision, now);
     settledAs = settled;
   }
@@ -542,12 +545,14 @@ public class Payment {
 
   /** The order that the sender named; null for none. */
   public String namedOrderId() {
-    return namedOrderId == null ? intendedOrderId : namedOrderId.isEmpty() ? null : namedOrderId;
+    return savedNamedOrderId == null
+        ? intendedOrderId
+        : savedNamedOrderId.isEmpty() ? null : savedNamedOrderId;
   }
 
   /** The order that the payment has left; null for none. */
   String formerOrderId() {
-    return namedOrderId == null || orderId != null ? null : intendedOrderId;
+    return savedNamedOrderId == null || orderId != null ? null : intendedOrderId;
   }
 
   public String reason() {

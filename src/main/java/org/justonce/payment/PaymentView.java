@@ -85,7 +85,7 @@ public record PaymentView(
         payment.status(),
         payment.provider(),
         payment.reportedRef(),
-        payment.isShare() ? payment.providerRef() : null,
+        payment.hasGeneratedRef() ? payment.providerRef() : null,
         payment.amountMinor(),
         payment.currency(),
         payment.reason(),

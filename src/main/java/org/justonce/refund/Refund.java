@@ -316,10 +316,6 @@ public class Refund {
     return new HistoryNote(type, provider, refundRef, amountMinor, currency, failure, arrival);
   }
 
-  boolean hasProvider(String providerName) {
-    return provider.equals(providerName);
-  }
-
   public boolean is(RefundStatus expected) {
     return status == expected;
   }

@@ -56,7 +56,7 @@ public record RefundStore(@LayersUnit EntityManager entityManager, Database data
     String provider = fact.payment().provider();
     return Optional.ofNullable(fact.refundId())
         .flatMap(this::find)
-        .filter(refund -> refund.hasProvider(provider))
+        .filter(refund -> refund.provider().equals(provider))
         .or(() -> find(provider, fact.reference()));
   }
 

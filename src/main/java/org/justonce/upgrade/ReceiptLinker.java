@@ -32,7 +32,7 @@ public class ReceiptLinker {
       List.of(
           // These are the shares of a split, and further reports under a known reference.
           "SELECT id FROM payment WHERE shared_ref IS NOT NULL AND receipt_id IS NULL",
-          // These have replaced a payment whose reference its order had from another provider.
+          // These are copies, made because their order had the reference from another provider.
           "SELECT e.settled_as FROM payment e WHERE e.settled_as IS NOT NULL AND e.provider_ref IS NOT NULL AND (SELECT s.receipt_id FROM payment s WHERE s.id = e.settled_as) IS NULL",
           // Without the sort order, PostgreSQL scans the table instead of the partial index.
           paymentsOfRows("money_back", LegacyLinks.IS_UNLINKED) + " ORDER BY b.id",

@@ -136,9 +136,7 @@ public final class MovementSql {
 
   private MovementSql() {}
 
-  /**
-   * Returns SQL that is true unless an earlier payment was rebooked as the same row as this one.
-   */
+  /** Returns SQL for "no earlier payment was rebooked as the same row as this one". */
   private static String isEarliestRebooked(String payment) {
     return """
         NOT EXISTS (SELECT 1 FROM payment e WHERE e.settled_as = %1$s.settled_as

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.justonce.application.json.Nfc;
 import org.justonce.payment.Payment;
 import org.justonce.platform.Database;
+import org.justonce.platform.SqlChange;
 
 /**
  * Reads the links between rows that have no ids for them. Release 1.1.0 linked all rows by
@@ -17,14 +18,18 @@ import org.justonce.platform.Database;
  */
 public final class LegacyLinks {
 
-  /** The value of {@code money_back.linked_as} in a row whose links are up to date. */
-  static final String LINKED_AS =
+  /** A fingerprint of a {@code money_back} row, which linking stores in {@code linked_as}. */
+  private static final String LINKED_AS =
       "state || COALESCE(order_id, '') || CAST(amount_minor AS CHAR(20))";
 
-  /** Selects the other rows of {@code money_back}. It matches a partial index. */
+  /** Selects the rows that are new or have changed since. It matches a partial index. */
   public static final String IS_UNLINKED = "NULLIF(" + LINKED_AS + ", linked_as) IS NOT NULL";
 
   private LegacyLinks() {}
+
+  static SqlChange markAsLinked(String id) {
+    return SqlChange.of("UPDATE money_back SET linked_as = " + LINKED_AS + " WHERE id = ?", id);
+  }
 
   /**
    * Returns the two SQL conditions that join a refund or dispute to its payment: by id, and by
@@ -40,9 +45,7 @@ public final class LegacyLinks {
             .formatted(reversal, hasSameReference(payment, reversal)));
   }
 
-  /**
-   * Returns SQL for a value of a refund's or dispute's payment, which the value calls {@code pay}.
-   */
+  /** Returns SQL for a value of a reversal's payment, whose alias is {@code pay}. */
   public static String ofPayment(String value, String reversal) {
     return joins("pay", reversal).stream()
         .map(join -> "(SELECT %s FROM payment pay WHERE %s)".formatted(value, join))
@@ -63,7 +66,7 @@ public final class LegacyLinks {
 
   /** The row from which an unlinked row was derived; empty for a receipt's first row. */
   static List<Payment> originOf(ReceiptRows rows, Payment row) {
-    return row.isShare()
+    return row.hasGeneratedRef()
         ? byReference(rows, "provider_ref", row.provider(), row.reportedRef())
         : rows.where("settled_as = ? AND provider_ref IS NOT NULL", row.id());
   }
@@ -71,7 +74,7 @@ public final class LegacyLinks {
   /** The unlinked rows that were derived from a row, directly or not. */
   static List<Payment> derivedFrom(ReceiptRows rows, Payment origin) {
     List<Payment> children = new ArrayList<>();
-    if (origin.isReadable() && !origin.isShare()) {
+    if (origin.isReadable() && !origin.hasGeneratedRef()) {
       children.addAll(
           byReference(
               rows, "receipt_id IS NULL AND shared_ref", origin.provider(), origin.providerRef()));

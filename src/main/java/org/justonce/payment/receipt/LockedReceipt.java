@@ -93,7 +93,7 @@ public final class LockedReceipt {
   private Payment insert(Payment row, String tenant, String event) {
     long earlierRows =
         stored.rows.stream()
-            .filter(other -> other.isShare() && other.provider().equals(row.provider()))
+            .filter(other -> other.hasGeneratedRef() && other.provider().equals(row.provider()))
             .filter(other -> other.reportedRef().equals(row.reportedRef()))
             .count();
     return add(payments.insertFurther(row, earlierRows, tenant, event));

@@ -67,9 +67,7 @@ public record OrderBalance(
     return collectibleMinor() - writtenOffMinor;
   }
 
-  /**
-   * The most that the order can take without being overpaid: what is outstanding or written off.
-   */
+  /** The most that the order can take without being overpaid: its debt and its write-off. */
   public long collectibleMinor() {
     return Math.max(0, totalMinor - paidMinor + lostMinor);
   }

@@ -26,9 +26,7 @@ public record OrderReceipts(List<Allocation> allocations, List<UnmatchedReversal
       return receipt.reversedMinor(part, state);
     }
 
-    /**
-     * Whether a dispute of this allocation, which is now lost, began before the other was applied.
-     */
+    /** Whether a lost dispute of this allocation began before the other one was applied. */
     boolean isReplacedBy(Allocation other) {
       return receipt.reversals().stream()
           .anyMatch(

@@ -145,9 +145,7 @@ public record Receipt(
     return new Refundable(part.id(), provider, part.bookedRef(), refundableMinor(part));
   }
 
-  /**
-   * What the provider can still refund. If it has confirmed any part, unconfirmed ones add nothing.
-   */
+  /** What the provider can still refund. Beside a confirmed part, unconfirmed ones add nothing. */
   long remainingMinor(String someCurrency) {
     boolean isReported =
         parts.stream().anyMatch(part -> part.confirmation() != PaymentConfirmation.OPEN);

@@ -38,7 +38,7 @@ public record ReceiptPart(
 
   /** Describes a row that holds money, in the receipt that begins with the first row. */
   static ReceiptPart of(Payment row, Payment first, PaymentConfirmation confirmation) {
-    boolean hasOwnReference = row.isShare() && row.provider().equals(first.provider());
+    boolean hasOwnReference = row.hasGeneratedRef() && row.provider().equals(first.provider());
     return new ReceiptPart(
         row.id(),
         useOf(row),
@@ -60,7 +60,8 @@ public record ReceiptPart(
     if (row.status() == Payment.Status.APPLIED) {
       return Use.ALLOCATED;
     }
-    return row.isShare() && PaymentProblem.PAYMENT_REFERENCE_USED.code().equals(row.reason())
+    return row.hasGeneratedRef()
+            && PaymentProblem.PAYMENT_REFERENCE_USED.code().equals(row.reason())
         ? Use.POSSIBLE_DUPLICATE
         : Use.UNALLOCATED;
   }

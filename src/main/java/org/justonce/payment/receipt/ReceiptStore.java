@@ -142,7 +142,7 @@ public record ReceiptStore(
         .of(withReference.id()).stream()
             .filter(
                 row ->
-                    row.isShare()
+                    row.hasGeneratedRef()
                         && row.door() != Door.OPERATOR
                         && row.reportedRef().equals(report.providerRef()))
             .anyMatch(row -> payments.find(row.id()).orElseThrow().isRepeatedBy(report));

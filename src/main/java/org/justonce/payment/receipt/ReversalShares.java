@@ -15,24 +15,27 @@ record ReversalShares(Database database) {
 
   /**
    * Stores the reversal's shares, and returns the reversal as it is stored. If a single part bears
-   * all of it, its own row names that part and its order. Otherwise it is divided: its row names
-   * the receipt, and {@code reversal_share} the parts.
+   * all of it, its row in {@code money_back} names that part and its order. Otherwise it is
+   * "divided": that row names the receipt and the unassigned rest, and {@code reversal_share} has
+   * any shares.
    */
   Reversal save(Receipt receipt, Reversal reversal) {
     Optional<ReceiptPart> onlyPart =
         receipt.parts().stream()
             .filter(part -> reversal.shareOf(part) == reversal.amountMinor())
             .findFirst();
-    // A failed refund or a won dispute without shares stays on the first row, if that holds no
-    // money, as after a split.
-    boolean concernsNoPart =
+    // A refund that failed, or a dispute that was won, before a split has nothing to divide.
+    boolean needsNoShares =
         !reversal.takesMoney()
             && reversal.shares().isEmpty()
             && receipt.part(receipt.id()).isEmpty();
     boolean isDivided =
-        onlyPart.isEmpty() && !concernsNoPart && !receipt.partsIn(reversal.currency()).isEmpty();
+        onlyPart.isEmpty() && !needsNoShares && !receipt.partsIn(reversal.currency()).isEmpty();
     String paymentId = onlyPart.map(ReceiptPart::id).orElse(receipt.id());
+    String shownReference =
+        onlyPart.map(ReceiptPart::bookedRef).orElseGet(() -> referenceOfDivided(receipt, reversal));
     List<SqlChange> changes = new ArrayList<>();
+    // The API shows the part's reference. A merged receipt's other provider keeps its own.
     changes.add(
         SqlChange.of(
             """
@@ -42,14 +45,9 @@ record ReversalShares(Database database) {
             onlyPart.map(ReceiptPart::orderId).orElse(null),
             isDivided ? reversal.unassignedMinor() : null,
             receipt.provider(),
-            onlyPart
-                .map(ReceiptPart::bookedRef)
-                .orElseGet(() -> referenceOfDivided(receipt, reversal)),
+            shownReference,
             reversal.id()));
-    changes.add(
-        SqlChange.of(
-            "UPDATE money_back SET linked_as = " + LegacyLinks.LINKED_AS + " WHERE id = ?",
-            reversal.id()));
+    changes.add(LegacyLinks.markAsLinked(reversal.id()));
     if (reversal.isDivided()) {
       changes.add(SqlChange.of("DELETE FROM reversal_share WHERE reversal_id = ?", reversal.id()));
     }
@@ -71,9 +69,7 @@ record ReversalShares(Database database) {
         true);
   }
 
-  /**
-   * A divided reversal shows the reference of its first unallocated part, or else the receipt's.
-   */
+  /** That is the reference of its first unapplied part, or else the receipt's. */
   private static String referenceOfDivided(Receipt receipt, Reversal reversal) {
     return receipt.parts().stream()
         .filter(part -> part.orderId() == null && reversal.shareOf(part) > 0)

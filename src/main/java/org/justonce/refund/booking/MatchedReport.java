@@ -22,8 +22,9 @@ record MatchedReport(
     PaymentReversalFact fact, Optional<PaymentReversal> booked, Optional<Refund> request) {
 
   /**
-   * Two providers may report the money of one receipt. If the other one knows the refund or dispute
-   * by the same id, this returns the report as that provider's.
+   * A merge can give a receipt two providers, such as a card gateway and a bank, and both may
+   * report its refunds and disputes. If the other provider's has the same id, this returns the
+   * report under that provider's name, so that it counts once.
    */
   static PaymentReversalFact attributeToKnownProvider(PaymentReversalFact fact, Receipt receipt) {
     Stream<String> ofReversals =
@@ -53,11 +54,8 @@ record MatchedReport(
         .filter(reversal -> reversal.isRefund() != fact.change().isDispute());
   }
 
-  /**
-   * Whether a report that matches no request has the amount of a refund or dispute at the receipt's
-   * other provider.
-   */
-  boolean mayRepeatOtherProvider(Receipt receipt) {
+  /** Whether the other provider has a refund or dispute of this amount, under another id. */
+  boolean mayDuplicateOtherProvidersReversal(Receipt receipt) {
     long amountMinor = fact.payment().amountMinor();
     Stream<String> ofReversals =
         reversalsOfSameKind(fact, receipt)
@@ -74,11 +72,11 @@ record MatchedReport(
 
   /**
    * The part from which a pending refund is taken. That is the part of our request, or else the one
-   * that pays the named order, or else a possible duplicate that names that order.
+   * that pays the named order, or else an unapplied further report that names that order.
    */
-  Optional<ReceiptPart> partIn(Receipt receipt) {
+  Optional<ReceiptPart> partToRefundFrom(Receipt receipt) {
     String orderId = fact.payment().orderId();
-    Stream<ReceiptPart> possibleDuplicates =
+    Stream<ReceiptPart> furtherReports =
         receipt.parts().stream()
             .filter(part -> part.use() == ReceiptPart.Use.POSSIBLE_DUPLICATE)
             .filter(part -> orderId != null && orderId.equals(part.intendedOrderId()));
@@ -86,7 +84,7 @@ record MatchedReport(
         .request(fact.refundId())
         .flatMap(requested -> receipt.part(requested.partId()))
         .or(() -> receipt.allocationOf(orderId))
-        .or(possibleDuplicates::findFirst);
+        .or(furtherReports::findFirst);
   }
 
   /** Whether the provider has made several refunds for the request that the report names. */

@@ -143,7 +143,7 @@ public record PaymentReversalService(
       MatchedReport report, LockedReceipt receipt, String namedPaymentId) {
     PaymentReversalFact fact = report.fact();
     Receipt current = receipt.current();
-    Optional<ReceiptPart> part = report.partIn(current);
+    Optional<ReceiptPart> part = report.partToRefundFrom(current);
     return receipt.addPendingRefund(
         part.filter(any -> current.provider().equals(fact.payment().provider()))
             .map(own -> fact.withPayment(current.provider(), own.bookedRef()))
@@ -167,7 +167,7 @@ public record PaymentReversalService(
       recordAcrossReceipts(report, receipt, namedPaymentId, arrival);
       return UNMATCHED;
     }
-    if (earlier.isEmpty() && report.mayRepeatOtherProvider(before)) {
+    if (earlier.isEmpty() && report.mayDuplicateOtherProvidersReversal(before)) {
       if (!fact.change().isDispute()) {
         reversals.deletePending(fact.payment().provider(), fact.reference());
       }

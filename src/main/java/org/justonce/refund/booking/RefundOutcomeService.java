@@ -193,8 +193,7 @@ public class RefundOutcomeService {
     }
     Optional<PaymentReversal> reversal = reversals.find(refund.provider(), reference);
     if (belongsToOtherRefund(refund, receipt, reference, reversal)) {
-      LOG.warn(
-          "The provider calls refund " + refund.id() + " as it calls another one: " + reference);
+      LOG.warn("Refund " + refund.id() + " got another refund's id: " + reference);
       refund.leaveToOperator();
       orders.flush();
       return;
@@ -209,7 +208,7 @@ public class RefundOutcomeService {
           refund.toFact(Change.ofRefundStatus(status), failureCode),
           Arrival.byNobody());
     } else {
-      bookWaitingReports(refund, receipt);
+      assignReportsAndBook(refund, receipt);
     }
   }
 
@@ -230,7 +229,7 @@ public class RefundOutcomeService {
       history.noted(order.id(), refund.toHistoryNote("refund-failed", arrival), now);
       orders.appendReversalEvent(order, refund.toFact(Change.REFUND_FAILED, failureCode), 0, now);
     }
-    bookWaitingReports(refund, receipt);
+    assignReportsAndBook(refund, receipt);
   }
 
   /** Books the refund's result on its receipt, as the provider's report of it would. */
@@ -240,7 +239,7 @@ public class RefundOutcomeService {
     String reversalId = receipt.tryAddReversal(result, now).orElse(null);
     if (reversalId == null) {
       // A concurrent webhook has just booked this refund, on the receipt of another payment.
-      bookWaitingReports(refund, receipt);
+      assignReportsAndBook(refund, receipt);
       return;
     }
     refund.applyResult(result, now);
@@ -251,7 +250,7 @@ public class RefundOutcomeService {
         receipt, assignWaitingReports(refund, assigned), new Report(reversalId, result, arrival));
   }
 
-  private void bookWaitingReports(Refund refund, LockedReceipt receipt) {
+  private void assignReportsAndBook(Refund refund, LockedReceipt receipt) {
     refund.copyTo(receipt);
     bookkeeper.book(receipt, assignWaitingReports(refund, receipt.current()), Arrival.byNobody());
   }
@@ -342,7 +341,7 @@ public class RefundOutcomeService {
     if (refund.orderId() != null) {
       history.noted(refund.orderId(), refund.toHistoryNote("refunded", arrival));
     }
-    bookWaitingReports(refund, receipt);
+    assignReportsAndBook(refund, receipt);
   }
 
   /**
