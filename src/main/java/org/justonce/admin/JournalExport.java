@@ -2,7 +2,6 @@ package org.justonce.admin;
 
 import static org.justonce.admin.ReconciliationExport.amount;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -16,11 +15,12 @@ import org.justonce.accounting.journal.JournalRange;
 import org.justonce.accounting.journal.JournalSelection;
 import org.justonce.accounting.journal.Position;
 import org.justonce.application.BusinessTime;
+import org.justonce.platform.NodeSingleton;
 import org.justonce.spreadsheet.TableFormat;
 
 /** Exports journal entries as CSV or xlsx. Only one page of them is in memory at a time. */
-@ApplicationScoped
-public class JournalExport {
+@NodeSingleton
+public record JournalExport(JournalQueries journal) {
 
   private static final int PAGE_SIZE = 5000;
 
@@ -31,15 +31,8 @@ public class JournalExport {
   private static final String XLSX_TITLES =
       "Entry,Day,%s,Value date,Kind,Subject,Amount,Written off,Currency,Provider,Payment reference,Refund or dispute,Order,Order reference,Payment,Tenant,Channel,Decided by";
 
-  private JournalQueries journal;
-
-  /** For the container. */
-  JournalExport() {}
-
   @Inject
-  public JournalExport(JournalQueries journal) {
-    this.journal = journal;
-  }
+  public JournalExport {}
 
   /**
    * Writes the range's entries to a temporary file, which the caller deletes.

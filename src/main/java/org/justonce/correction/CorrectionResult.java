@@ -17,8 +17,7 @@ public sealed interface CorrectionResult {
   record Refused(Refusal refusal) implements CorrectionResult, Refusal.Result {}
 
   /**
-   * Plans a correction. Its amount, plus each change of a write-off, is compared with the approval
-   * threshold.
+   * Plans a correction. Its amount and each changed write-off count towards the threshold.
    *
    * @param amountMinor 0 for a pure write-off; the plan then shows the written-off amount
    */

@@ -46,129 +46,147 @@ public record PaymentMerges(
     ReceiptBookkeeper bookkeeper,
     ProviderTenants providerTenants) {
 
+  /** The payment that stays and the one that is dismissed, each with its receipt. */
+  private record Pair(
+      Payment kept, Receipt keptReceipt, Payment duplicate, Receipt duplicateReceipt) {
+
+    boolean isOneReceipt() {
+      return keptReceipt.id().equals(duplicateReceipt.id());
+    }
+
+    /** Whether the duplicate is the provider's report of an unconfirmed payment. */
+    boolean isConfirmation() {
+      return kept.mayBeUnconfirmed() && !duplicate.mayBeUnconfirmed();
+    }
+
+    /** The duplicate's reversals that the kept payment has too, from another provider. */
+    List<Reversal> copiedReversals() {
+      return duplicateReceipt.reversals().stream()
+          .filter(copy -> !isOneReceipt() && duplicateReceipt.requestOf(copy).isEmpty())
+          .filter(copy -> keptReceipt.reversals().stream().anyMatch(copy::isCopyOf))
+          .toList();
+    }
+
+    /** Whether any other reversal of the duplicate may be a copy too, but that is not certain. */
+    boolean hasDoubtfulReversal() {
+      return duplicateReceipt.reversals().stream()
+          .filter(reversal -> !isOneReceipt() && !copiedReversals().contains(reversal))
+          .anyMatch(reversal -> keptReceipt.reversals().stream().anyMatch(reversal::mayBeCopyOf));
+    }
+  }
+
   @Inject
   public PaymentMerges {}
 
   /**
-   * Either of the two may be kept. An unconfirmed payment is kept rather than a provider's report,
-   * because it has paid the order. If both or neither are confirmed, one that pays an order is
-   * kept.
+   * An unconfirmed payment is kept rather than a provider's report, because it has paid the order.
+   * If both or neither are confirmed, one that pays an order is kept.
    */
   Plan<CorrectionResult> plan(Correction.Merge merge, Decision decision) {
     List<String> ids = List.of(merge.targetId(), merge.paymentId());
-    Map<String, LockedReceipt> receipts = locks.lock(ids, List.of());
-    Optional<String> unknownId = ids.stream().filter(id -> !receipts.containsKey(id)).findFirst();
+    Map<String, LockedReceipt> locked = locks.lock(ids, List.of());
+    Optional<String> unknownId = ids.stream().filter(id -> !locked.containsKey(id)).findFirst();
     if (unknownId.isPresent()) {
       return rejected(PaymentProblem.notFound(unknownId.get()));
     }
-    Payment target = receipts.get(merge.targetId()).payment(merge.targetId());
-    Payment other = receipts.get(merge.paymentId()).payment(merge.paymentId());
-    if (target.id().equals(other.id())
-        || !payments.isOurs(target)
-        || !payments.isOurs(other)
-        || !target.currency().equals(other.currency())) {
+    Payment first = locked.get(ids.get(0)).payment(ids.get(0));
+    Payment second = locked.get(ids.get(1)).payment(ids.get(1));
+    if (first.id().equals(second.id())
+        || !payments.isOurs(first)
+        || !payments.isOurs(second)
+        || !first.currency().equals(second.currency())) {
       return conflict(
           "Only two readable payments of this application, in one currency, can be the same money.");
     }
-    boolean isEquallyConfirmed = target.mayBeUnconfirmed() == other.mayBeUnconfirmed();
-    boolean keepsTarget =
-        isEquallyConfirmed
-            ? target.orderId() != null && other.orderId() == null
-            : target.mayBeUnconfirmed();
-    return keepsTarget
-        ? plan(receipts, target, other, decision)
-        : plan(receipts, other, target, decision);
-  }
-
-  private Plan<CorrectionResult> plan(
-      Map<String, LockedReceipt> receipts, Payment kept, Payment duplicate, Decision decision) {
-    Receipt keptReceipt = receipts.get(kept.id()).current();
-    Receipt otherReceipt = receipts.get(duplicate.id()).current();
-    boolean isOneReceipt = keptReceipt.id().equals(otherReceipt.id());
-    if (keptReceipt.part(kept.id()).isEmpty() || otherReceipt.part(duplicate.id()).isEmpty()) {
-      return isOneReceipt
+    boolean keepsFirst =
+        first.mayBeUnconfirmed() == second.mayBeUnconfirmed()
+            ? first.orderId() != null && second.orderId() == null
+            : first.mayBeUnconfirmed();
+    Payment kept = keepsFirst ? first : second;
+    Payment duplicate = keepsFirst ? second : first;
+    Receipt keptReceipt = locked.get(kept.id()).current();
+    Pair pair = new Pair(kept, keptReceipt, duplicate, locked.get(duplicate.id()).current());
+    if (keptReceipt.part(kept.id()).isEmpty()
+        || pair.duplicateReceipt.part(duplicate.id()).isEmpty()) {
+      return pair.isOneReceipt()
           ? repeated()
           : conflict("A payment that was dismissed or split holds no money.");
     }
-    // Only the provider's report of an unconfirmed payment may have another amount.
-    boolean isConfirmation = kept.mayBeUnconfirmed() && !duplicate.mayBeUnconfirmed();
-    // Within one receipt, only a provider's further report can be a duplicate. A split's share, or
-    // a
-    // payment that a shop has recorded, is money of its own.
-    boolean isFurtherReport = duplicate.splitFrom() == null && duplicate.confirmation() == null;
-    boolean hasSameAmount = kept.amountMinor().equals(duplicate.amountMinor());
-    if (!isConfirmation && (!hasSameAmount || (isOneReceipt && !isFurtherReport))) {
-      return conflict("These payments differ in amount, or are parts of one transfer.");
-    }
-    ReceiptPart.Use duplicateUse = otherReceipt.part(duplicate.id()).orElseThrow().use();
-    if ((!isOneReceipt && keptReceipt.parts().size() > 1)
-        || duplicateUse == ReceiptPart.Use.MARKED_REFUNDED) {
-      return conflict("One of the payments has other parts, or is marked as refunded.");
-    }
-    List<Reversal> copies = isOneReceipt ? List.of() : copiesOf(keptReceipt, otherReceipt);
-    if (!isOneReceipt && hasPossibleCopy(keptReceipt, otherReceipt, copies)) {
-      return conflict(
-          "Both providers have reported a refund or dispute that may be the same, and could count twice.");
-    }
-    Optional<Order> order = orders.lock(kept.orderId());
-    // A pending refund usually blocks a merge. That of an unconfirmed payment does not, because it
-    // may need the provider's real reference in order to succeed.
-    boolean allowsPendingRefund =
-        isConfirmation
-            && keptReceipt.provider().equals(otherReceipt.provider())
-            && keptReceipt.unassignedMinor() == 0;
-    Optional<Refusal> keptRefusal =
-        keptReceipt.refusalToUse(kept.id()).filter(any -> !isOneReceipt && !allowsPendingRefund);
-    Optional<Refusal> providerRefusal =
-        order.flatMap(paid -> providerTenants.rejectionFor(otherReceipt.provider(), paid.tenant()));
     Optional<Refusal> rejection =
-        otherReceipt.refusalToUse(duplicate.id()).or(() -> keptRefusal).or(() -> providerRefusal);
+        checkSameMoney(pair).map(PaymentProblem::conflict).or(() -> checkRefundsAndTenant(pair));
     if (rejection.isPresent()) {
       return rejected(rejection.get());
     }
     long keptMinor = Math.min(kept.amountMinor(), duplicate.amountMinor());
-    long changeMinor = order.isEmpty() ? 0 : keptMinor - kept.amountMinor();
+    long changeMinor = kept.orderId() == null ? 0 : keptMinor - kept.amountMinor();
     Set<OrderEffect> effects = new LinkedHashSet<>();
     orders.lock(kept.relatedOrderId()).ifPresent(own -> effects.add(own.effectOf(changeMinor, 0)));
     effects.addAll(allocations.effectsOfUnapplying(duplicate));
-    // Both rows end up in one receipt, to whose provider and reference later refunds are sent. That
-    // is the duplicate's receipt if it has the provider's real data, or has further parts.
-    boolean keptReceiptSurvives =
-        !isConfirmation && !isOneReceipt && otherReceipt.parts().size() == 1;
-    return planned(
-        List.copyOf(effects),
-        Math.max(kept.amountMinor(), duplicate.amountMinor()),
-        kept.currency(),
-        () -> {
-          Arrival arrival = Arrival.byOperator(decision);
-          LockedReceipt survivor = receipts.get((keptReceiptSurvives ? kept : duplicate).id());
-          LockedReceipt absorbed = receipts.get((keptReceiptSurvives ? duplicate : kept).id());
-          copies.forEach(copy -> bookkeeper.remove(receipts.get(duplicate.id()), copy, arrival));
-          allocations.unapply(duplicate, decision);
-          if (keptReceiptSurvives) {
-            // The events for the duplicate's order must still name its provider, so it is booked
-            // now.
-            bookkeeper.book(absorbed, arrival);
-          }
-          if (!isOneReceipt) {
-            survivor.absorb(absorbed);
-          }
-          unconfirmedPayments.merge(survivor, kept, duplicate, keptMinor, decision, arrival);
-          bookkeeper.book(survivor, arrival);
-        });
+    long largerMinor = Math.max(kept.amountMinor(), duplicate.amountMinor());
+    Runnable change = () -> merge(pair, locked, keptMinor, decision);
+    return planned(List.copyOf(effects), largerMinor, kept.currency(), change);
   }
 
-  /** The reversals of the second receipt that the first one has too, from another provider. */
-  private static List<Reversal> copiesOf(Receipt first, Receipt second) {
-    return second.reversals().stream()
-        .filter(copy -> second.requestOf(copy).isEmpty())
-        .filter(copy -> first.reversals().stream().anyMatch(copy::isCopyOf))
-        .toList();
+  /** Says why the two cannot be the same money. Only a confirmation may have another amount. */
+  private static Optional<String> checkSameMoney(Pair pair) {
+    Payment duplicate = pair.duplicate;
+    // Within one receipt, a split's share or a shop's payment is money of its own.
+    boolean isOwnMoney =
+        pair.isOneReceipt() && (duplicate.splitFrom() != null || duplicate.confirmation() != null);
+    boolean hasOtherAmount = !pair.kept.amountMinor().equals(duplicate.amountMinor());
+    if (!pair.isConfirmation() && (hasOtherAmount || isOwnMoney)) {
+      return Optional.of("These payments differ in amount, or are parts of one transfer.");
+    }
+    ReceiptPart.Use use = pair.duplicateReceipt.part(duplicate.id()).orElseThrow().use();
+    boolean hasOtherParts = !pair.isOneReceipt() && pair.keptReceipt.parts().size() > 1;
+    if (hasOtherParts || use == ReceiptPart.Use.MARKED_REFUNDED) {
+      return Optional.of("One of the payments has other parts, or is marked as refunded.");
+    }
+    return Optional.of(
+            "Both providers have reported a refund or dispute that may be the same, and could count twice.")
+        .filter(any -> pair.hasDoubtfulReversal());
   }
 
-  private static boolean hasPossibleCopy(Receipt first, Receipt second, List<Reversal> copies) {
-    return second.reversals().stream()
-        .filter(reversal -> !copies.contains(reversal))
-        .anyMatch(reversal -> first.reversals().stream().anyMatch(reversal::mayBeCopyOf));
+  /**
+   * A pending refund or an unassigned reversal blocks a merge. The pending refund of an unconfirmed
+   * payment does not, because it may need the provider's real reference in order to succeed.
+   */
+  private Optional<Refusal> checkRefundsAndTenant(Pair pair) {
+    String provider = pair.duplicateReceipt.provider();
+    boolean allowsPendingRefund =
+        pair.isConfirmation()
+            && pair.keptReceipt.provider().equals(provider)
+            && pair.keptReceipt.unassignedMinor() == 0;
+    Optional<Refusal> ofKept = pair.keptReceipt.refusalToUse(pair.kept.id());
+    Optional<Order> order = orders.lock(pair.kept.orderId());
+    return pair.duplicateReceipt
+        .refusalToUse(pair.duplicate.id())
+        .or(() -> ofKept.filter(any -> !pair.isOneReceipt() && !allowsPendingRefund))
+        .or(() -> order.flatMap(paid -> providerTenants.rejectionFor(provider, paid.tenant())));
+  }
+
+  /**
+   * Both rows end up in one receipt, to whose provider and reference later refunds are sent. That
+   * is the duplicate's receipt if it confirms the kept payment, or has further parts.
+   */
+  private void merge(
+      Pair pair, Map<String, LockedReceipt> locked, long keptMinor, Decision decision) {
+    Arrival arrival = Arrival.byOperator(decision);
+    LockedReceipt ofKept = locked.get(pair.kept.id());
+    LockedReceipt ofDuplicate = locked.get(pair.duplicate.id());
+    pair.copiedReversals().forEach(copy -> bookkeeper.remove(ofDuplicate, copy, arrival));
+    allocations.unapply(pair.duplicate, decision);
+    boolean usesDuplicatesReceipt =
+        pair.isConfirmation() || pair.duplicateReceipt.parts().size() > 1;
+    LockedReceipt joint = usesDuplicatesReceipt ? ofDuplicate : ofKept;
+    if (!pair.isOneReceipt() && usesDuplicatesReceipt) {
+      joint.absorb(ofKept);
+    } else if (!pair.isOneReceipt()) {
+      // It is booked first, so that the events for its order still name its own provider.
+      bookkeeper.book(ofDuplicate, arrival);
+      joint.absorb(ofDuplicate);
+    }
+    unconfirmedPayments.merge(joint, pair.kept, pair.duplicate, keptMinor, decision, arrival);
+    bookkeeper.book(joint, arrival);
   }
 }

@@ -55,8 +55,7 @@ public record PaymentSplitService(
 
   /**
    * Plans the split. The write-offs and the whole payment count towards the approval threshold, so
-   * that it cannot be moved in small steps. Repeating the request with the same shares changes
-   * nothing.
+   * that it cannot be moved in small steps. Repeating the same split changes nothing.
    *
    * <p>Rejected: 404 {@code payment-not-found}, {@code order-not-found}; 409 {@code
    * payment-state-conflict}, {@code order-state-conflict}; 422 {@code amount-mismatch}, also when

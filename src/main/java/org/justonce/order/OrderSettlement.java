@@ -216,24 +216,21 @@ record OrderSettlement(
     Order order = attempt.order();
     PaymentFact fact = attempt.fact();
     PaymentAuthorization hold = attempt.capturedHold();
-    Optional<Payment> paidByHold =
+    Optional<Payment> unconfirmedOfHold =
         hold == null ? Optional.empty() : holds.findUnconfirmedPayment(order, hold);
-    PaymentResult kept = unapplied.keep(fact, order, result, paidByHold, attempt.arrival());
+    PaymentResult kept = unapplied.keep(fact, order, result, unconfirmedOfHold, attempt.arrival());
     if (kept instanceof Refused && caseIfNew != PaymentCase.NEW_AND_FITTING) {
-      unapplied.rejectIfDiscardedBefore(
+      unapplied.replaceDiscardedReason(
           fact, ((Refused) decide(attempt, new Verdict(caseIfNew, null, false))).refusal());
     }
-    if (paidByHold.isPresent() && attempt.isPartialCapture()) {
-      LockedReceipt receipt = locks.lock(paidByHold.get().id());
+    if (unconfirmedOfHold.isPresent() && attempt.isPartialCapture()) {
+      LockedReceipt receipt = locks.lock(unconfirmedOfHold.get().id());
       allocations.writeOffUncaptured(receipt, order, hold, fact.amountMinor());
     }
     return kept;
   }
 
-  /**
-   * Plans an operator's payment. Its amount, and any write-off, count towards the approval
-   * threshold.
-   */
+  /** Plans an operator's payment. It and any write-off count towards the approval threshold. */
   Plan<PaymentResult> plan(
       Order order,
       PaymentFact fact,

@@ -5,7 +5,7 @@ import org.justonce.payment.Door;
 import org.justonce.payment.Payment;
 import org.justonce.payment.PaymentFact;
 
-/** What a reported payment can be to its order. {@link OrderSettlement} has the result of each. */
+/** How a reported payment relates to its order. {@link OrderSettlement} has each result. */
 enum PaymentCase {
   /** The payment is not recorded yet, and the order takes it. */
   NEW_AND_FITTING,

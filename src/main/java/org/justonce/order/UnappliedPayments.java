@@ -43,21 +43,21 @@ public record UnappliedPayments(
   public UnappliedPayments {}
 
   /**
-   * Keeps a provider's report that was not applied. Under a new reference, it becomes an unapplied
-   * payment. Under a known one, it confirms or corrects that payment, or waits beside it.
+   * Stores a provider's report that was not applied. Under a new reference, it becomes an unapplied
+   * payment. Under a known one, it confirms or corrects an unconfirmed payment, or else becomes a
+   * further unapplied row of that receipt.
    *
    * @param order null if the report names no existing order
-   * @param result what the order has said to the report
-   * @param paidByHold a shop's unconfirmed payment of the hold that this report captures; the two
-   *     are merged
-   * @return "already paid" if the report has corrected a payment of the order; "reference used" if
-   *     it waits beside another payment; otherwise the given result
+   * @param result the result of trying to apply it: refused, or already paid
+   * @param unconfirmedOfHold a shop's payment of the hold that this report captures, to merge with
+   * @return "already paid" if it has corrected a payment of the order; "reference used" if it is
+   *     refused under a known reference; otherwise the given result
    */
   PaymentResult keep(
       PaymentFact fact,
       Order order,
       PaymentResult result,
-      Optional<Payment> paidByHold,
+      Optional<Payment> unconfirmedOfHold,
       Arrival arrival) {
     PaymentFact toStore =
         isOtherTenantsAccount(fact.provider(), order) ? fact.withoutOrder() : fact;
@@ -65,8 +65,10 @@ public record UnappliedPayments(
       unconfirmed.recordFurtherReport(fact, toStore, order, arrival);
       return result;
     }
-    if (!payments.tryInsertUnapplied(
-        toStore, rejected.refusal().problem().code(), arrival, StoredInstant.now())) {
+    String reason = rejected.refusal().problem().code();
+    boolean isNewReference =
+        payments.tryInsertUnapplied(toStore, reason, arrival, StoredInstant.now());
+    if (!isNewReference) {
       return unconfirmed
           .recordFurtherReport(fact, toStore, order, arrival)
           .flatMap(this::alreadyPaidBy)
@@ -74,7 +76,7 @@ public record UnappliedPayments(
     }
     LockedReceipt receipt = lockReceiptOf(fact);
     Optional<Payment> sameMoney =
-        paidByHold.filter(held -> held.currency().equals(fact.currency()));
+        unconfirmedOfHold.filter(held -> held.currency().equals(fact.currency()));
     if (sameMoney.isPresent()) {
       String id = sameMoney.get().id();
       receipt.absorb(locks.lock(id));
@@ -106,13 +108,14 @@ public record UnappliedPayments(
     return locks.lock(payments.find(fact).orElseThrow().id());
   }
 
+  /** Rejects a payment whose order does not exist, and keeps it if a provider has reported it. */
   PaymentResult rejectUnknownOrder(PaymentFact fact, Arrival arrival) {
     PaymentResult.Refused rejected =
         new PaymentResult.Refused(OrderProblem.notFound(fact.orderId()));
     if (!arrival.door().isFromProvider()) {
       return rejected;
     }
-    rejectIfDiscardedBefore(fact, rejected.refusal());
+    replaceDiscardedReason(fact, rejected.refusal());
     return keep(fact, null, rejected, Optional.empty(), arrival);
   }
 
@@ -187,7 +190,7 @@ public record UnappliedPayments(
    * If the report repeats a discarded payment, that payment gets the reason of this rejection. It
    * is then an ordinary unapplied payment, whose amount a later report can no longer correct.
    */
-  void rejectIfDiscardedBefore(PaymentFact report, Refusal rejection) {
+  void replaceDiscardedReason(PaymentFact report, Refusal rejection) {
     Predicate<Payment> isRepeated = row -> row.isDiscarded() && row.isRepeatedBy(report);
     payments
         .find(report)

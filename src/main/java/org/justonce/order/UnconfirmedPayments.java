@@ -134,8 +134,7 @@ public record UnconfirmedPayments(
   }
 
   /**
-   * Makes one payment of two rows of a receipt that are the same money. The caller books the
-   * receipt.
+   * Joins two rows of a receipt that are the same money. The caller books the receipt.
    *
    * @param kept stays, with its order
    * @param duplicate is dismissed; it must be on no order

@@ -16,7 +16,7 @@ public enum Door {
     return !isFromProvider();
   }
 
-  /** Money that a provider reports has arrived, so it is kept even if its order rejects it. */
+  /** Whether a provider has reported it. Its money is then kept, even if the order rejects it. */
   public boolean isFromProvider() {
     return this == CALLBACK || this == QUEUE;
   }

@@ -8,6 +8,6 @@ public enum PaymentConfirmation {
   HELD,
   /** The provider has reported the same payment. */
   CONFIRMED,
-  /** The provider has reported this money with other data, which another payment row keeps. */
+  /** The provider has reported this money with other details, kept in a dismissed duplicate row. */
   MERGED
 }

@@ -65,17 +65,16 @@ public record Journal(Database database) {
     List<String> changedIds =
         JournalMarks.PAYMENT.mark(
             database, paymentIds, JournalMarks.PAYMENT.unjournaledCondition());
-    // A refund that only released a hold may have been deleted meanwhile. It is then not in this
-    // list.
+    // This leaves out a refund that was deleted meanwhile, because it only released a hold.
     List<String> reversalIds =
         JournalMarks.MONEY_BACK.mark(
             database, receipt.reversals().stream().map(Reversal::id).toList(), "1 = 1");
     List<String> sourceIds = Stream.concat(paymentIds.stream(), reversalIds.stream()).toList();
 
     Map<Position, Long> before = balanceOf(sourceIds);
-    ToLongFunction<String> journaledManualRefund =
+    ToLongFunction<String> manualRefundCap =
         id -> changedIds.contains(id) ? Long.MAX_VALUE : manualRefundMinor(before, id);
-    List<Holding> after = ReceiptHoldings.of(database, locked, arrival).all(journaledManualRefund);
+    List<Holding> after = ReceiptHoldings.of(database, locked, arrival).all(manualRefundCap);
     record(
         before,
         after.stream().filter(each -> sourceIds.contains(each.position().sourceId())).toList(),

@@ -29,7 +29,7 @@ record ReceiptHoldings(
     Receipt receipt,
     Map<String, Payment> payments,
     Map<String, OrderLabel> orders,
-    ReversalRows rows,
+    ReversalRows reversalRows,
     Arrival arrival) {
 
   /** What a journal entry shows of its order. */
@@ -61,28 +61,31 @@ record ReceiptHoldings(
   /**
    * Returns the holdings of the receipt's payments, refunds and disputes.
    *
-   * @param journaledManualRefund returns, for the id of a payment that is marked as refunded, what
-   *     the journal has refunded for that; {@code Long.MAX_VALUE} if the mark is new
+   * @param manualRefundCap returns the cap for {@link #ofManualRefund} by payment id: the amount
+   *     that is journaled already, or {@code Long.MAX_VALUE} if the payment has changed since
    */
-  List<Holding> all(ToLongFunction<String> journaledManualRefund) {
+  List<Holding> all(ToLongFunction<String> manualRefundCap) {
     List<Holding> holdings = new ArrayList<>();
     for (ReceiptPart part : receipt.parts()) {
       if (isOurs(part)) {
         holdings.add(ofPayment(part));
         if (part.use() == ReceiptPart.Use.MARKED_REFUNDED) {
-          holdings.add(ofManualRefund(part, journaledManualRefund.applyAsLong(part.id())));
+          holdings.add(ofManualRefund(part, manualRefundCap.applyAsLong(part.id())));
         }
       }
     }
-    if (receipt.part(receipt.id()).map(this::isOurs).orElse(true)) {
-      for (Reversal reversal : receipt.reversals()) {
-        if (reversal.takesMoney() && !(receipt.parts().isEmpty() && rows.isCopy(reversal.id()))) {
-          receipt.parts().forEach(part -> holdings.add(ofShare(reversal, part)));
-          holdings.add(ofUnassigned(reversal));
-        }
+    boolean isOurReceipt = receipt.part(receipt.id()).map(this::isOurs).orElse(true);
+    for (Reversal reversal : receipt.reversals()) {
+      if (isOurReceipt && reversal.takesMoney() && !isCountedAtOtherProvider(reversal)) {
+        receipt.parts().forEach(part -> holdings.add(ofShare(reversal, part)));
+        holdings.add(ofUnassigned(reversal));
       }
     }
     return holdings.stream().filter(holding -> holding.amountMinor() != 0).toList();
+  }
+
+  private boolean isCountedAtOtherProvider(Reversal reversal) {
+    return receipt.parts().isEmpty() && reversalRows.isLegacyStripeCopy(reversal.id());
   }
 
   private boolean isOurs(ReceiptPart part) {
@@ -91,7 +94,7 @@ record ReceiptHoldings(
 
   private Holding ofPayment(ReceiptPart part) {
     Payment row = payments.get(part.id());
-    // A share counts as having arrived by the channel of the payment that was split.
+    // A row that a split has made counts as having arrived by the channel of the original.
     Door channel = payments.getOrDefault(row.splitFrom(), row).door();
     return new Holding(
         positionOf(part, EntryKind.PAYMENT, part.id(), null),
@@ -101,12 +104,11 @@ record ReceiptHoldings(
   }
 
   /**
-   * When an operator marks a part as refunded, what is left of it at that time counts as a refund.
-   * A refund that is reported later is that same money, and is deducted even if it fails. A later
-   * dispute is not deducted. If an earlier refund fails, or an earlier dispute is won, the amount
-   * does not grow beyond what is journaled.
+   * The refund that an operator has made outside this service, and noted by "mark as refunded". It
+   * is what was left of the part at that time. A refund that the provider reports later is this
+   * same refund, so it replaces the note, whatever its result. A later dispute takes further money.
    */
-  private Holding ofManualRefund(ReceiptPart part, long journaledMinor) {
+  private Holding ofManualRefund(ReceiptPart part, long capMinor) {
     Payment row = payments.get(part.id());
     long refundMinor = part.amountMinor();
     long limitMinor = Long.MAX_VALUE;
@@ -115,7 +117,8 @@ record ReceiptHoldings(
       if (isLater ? reversal.isRefund() : reversal.takesMoney()) {
         refundMinor -= reversal.shareOf(part);
       } else if (!isLater && reversal.shareOf(part) > 0) {
-        limitMinor = journaledMinor;
+        // An earlier reversal has since been undone, but the operator did not send its amount.
+        limitMinor = capMinor;
       }
     }
     return new Holding(

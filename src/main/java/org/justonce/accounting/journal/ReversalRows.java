@@ -18,17 +18,16 @@ record ReversalRows(Database database) {
         SELECT b.kind AS subject, b.id AS source_id, b.currency, b.provider, b.provider_ref, b.back_ref AS reversal_ref,
           CAST(NULL AS VARCHAR(36)) AS payment_id, o.tenant, b.order_id, o.reference AS order_reference, b.amount_minor, b.told_at FROM money_back b LEFT JOIN customer_order o ON o.id = b.order_id
         WHERE b.id = ? AND b.state NOT IN ('FAILED', 'WON')""";
-    return isCopy(reversalId)
+    return isLegacyStripeCopy(reversalId)
         ? List.of()
         : database.readWithoutWaiting(sql, row -> read(row, arrival), reversalId);
   }
 
   /**
    * Whether the reversal is a second copy. If two providers share a Stripe account, earlier
-   * releases recorded it and its payment for both. Stripe's ids, which begin with pi_, are globally
-   * unique.
+   * releases recorded it and its payment for both. Stripe's pi_ ids are globally unique.
    */
-  boolean isCopy(String reversalId) {
+  boolean isLegacyStripeCopy(String reversalId) {
     String sql =
         """
         SELECT 1 FROM money_back b, payment p, money_back original

@@ -11,10 +11,13 @@ import org.justonce.platform.Database;
 import org.justonce.platform.SqlChange;
 
 /**
- * Reads the links between rows that have no ids for them. Release 1.1.0 linked all rows by
- * reference: a further row of the receipt {@code R} is stored as {@code R#share-2} or {@code
- * provider:R}. A refund or dispute that arrives before its payment also has only the reference,
- * until the payment is booked.
+ * Finds the rows that are linked by provider reference instead of by id. Release 1.1.0 wrote only
+ * such links. A refund or dispute that arrives before its payment still has one, until the payment
+ * is booked.
+ *
+ * <p>A payment row of 1.1.0 derives from another in two ways. A share or further report has the
+ * other's reference in {@code shared_ref}. A copy that replaces the other is named in the other's
+ * {@code settled_as}.
  */
 public final class LegacyLinks {
 
@@ -22,7 +25,7 @@ public final class LegacyLinks {
   private static final String LINKED_AS =
       "state || COALESCE(order_id, '') || CAST(amount_minor AS CHAR(20))";
 
-  /** Selects the rows that are new or have changed since. It matches a partial index. */
+  /** Selects the rows that have changed since their last linking. It matches a partial index. */
   public static final String IS_UNLINKED = "NULLIF(" + LINKED_AS + ", linked_as) IS NOT NULL";
 
   private LegacyLinks() {}
@@ -36,25 +39,24 @@ public final class LegacyLinks {
    * reference if the row has no id. Use each in a query of its own, because an OR keeps the
    * database from using its indexes.
    */
-  public static List<String> joins(String payment, String reversal) {
+  public static List<String> joins(String paymentAlias, String reversalAlias) {
     return List.of(
-        "%s.id = %s.payment_id".formatted(payment, reversal),
-        // COALESCE keeps the database off the index of payment_id, which is all null after an
-        // upgrade.
+        "%s.id = %s.payment_id".formatted(paymentAlias, reversalAlias),
+        // COALESCE keeps the database off the index of payment_id, which may hold only nulls.
         "COALESCE(%s.payment_id, '') = '' AND %s"
-            .formatted(reversal, hasSameReference(payment, reversal)));
+            .formatted(reversalAlias, hasSameReference(paymentAlias, reversalAlias)));
   }
 
   /** Returns SQL for a value of a reversal's payment, whose alias is {@code pay}. */
-  public static String ofPayment(String value, String reversal) {
-    return joins("pay", reversal).stream()
+  public static String ofPayment(String value, String reversalAlias) {
+    return joins("pay", reversalAlias).stream()
         .map(join -> "(SELECT %s FROM payment pay WHERE %s)".formatted(value, join))
         .collect(Collectors.joining(", ", "COALESCE(", ")"));
   }
 
-  public static String hasSameReference(String payment, String reversal) {
+  public static String hasSameReference(String paymentAlias, String reversalAlias) {
     return "%1$s.provider = %2$s.provider AND %1$s.provider_ref = %2$s.provider_ref"
-        .formatted(payment, reversal);
+        .formatted(paymentAlias, reversalAlias);
   }
 
   /** The id of the payment row with this provider and reference. */
@@ -88,10 +90,10 @@ public final class LegacyLinks {
   }
 
   private static List<Payment> byReference(
-      ReceiptRows rows, String column, String provider, String reference) {
+      ReceiptRows rows, String conditionStart, String provider, String reference) {
     List<String> forms = Nfc.storedForms(reference);
     return rows.where(
-        column + " IN (?, ?) AND provider = ?",
+        conditionStart + " IN (?, ?) AND provider = ?",
         forms.get(0),
         forms.get(forms.size() - 1),
         provider);

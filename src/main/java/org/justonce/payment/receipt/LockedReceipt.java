@@ -207,8 +207,7 @@ public final class LockedReceipt {
 
   /**
    * Sets an unapplied payment to REFUNDED once all of it has gone back, and to UNAPPLIED again if a
-   * refund then fails or a dispute is won. A payment that an operator has marked as refunded stays
-   * so.
+   * refund then fails or a dispute is won. An operator's "marked as refunded" stays.
    *
    * @return the payments that are unapplied again
    */

@@ -54,7 +54,7 @@ public record OrderReceipts(List<Allocation> allocations, List<UnmatchedReversal
   /**
    * The part of the allocations that lost disputes have taken. An overpayment that was refunded
    * cannot make up for them, and so counts as lost too. For example, 60 and 60 pay an order of 100,
-   * and 20 are refunded. If 60 are then lost, 60 are owed.
+   * and 20 are refunded. If 60 are then lost, this is 80, and 100 - 120 + 80 = 60 are owed.
    *
    * <p>Money that replaces a disputed payment is no overpayment. It begins a new round of payments,
    * whose excess is measured against what was due then.

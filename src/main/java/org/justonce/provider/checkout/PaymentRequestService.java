@@ -1,8 +1,8 @@
 package org.justonce.provider.checkout;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
+import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredInstant;
 import org.justonce.provider.CheckoutRequest;
@@ -13,23 +13,14 @@ import org.justonce.provider.ProviderPayment;
 import org.justonce.provider.RejectedByProviderException;
 
 /** Opens payments: asks a provider for a hosted checkout page on which the customer pays. */
-@ApplicationScoped
-public class PaymentRequestService {
+@NodeSingleton
+public record PaymentRequestService(PaymentRequests requests, ProviderAccountStore accounts) {
 
   /** A rejected attempt of this age is replaced at once, as its old timestamps may be at fault. */
   private static final Duration STALE_AFTER = Duration.ofMinutes(1);
 
-  private PaymentRequests requests;
-  private ProviderAccountStore accounts;
-
-  /** For the container. */
-  PaymentRequestService() {}
-
   @Inject
-  public PaymentRequestService(PaymentRequests requests, ProviderAccountStore accounts) {
-    this.requests = requests;
-    this.accounts = accounts;
-  }
+  public PaymentRequestService {}
 
   /**
    * Opens the payment of an order at a provider, unless it is open already. Concurrent requests may

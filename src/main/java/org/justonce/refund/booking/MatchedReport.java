@@ -23,8 +23,8 @@ record MatchedReport(
 
   /**
    * A merge can give a receipt two providers, such as a card gateway and a bank, and both may
-   * report its refunds and disputes. If the other provider's has the same id, this returns the
-   * report under that provider's name, so that it counts once.
+   * report its refunds and disputes. If the other provider has reported one with the same id, this
+   * returns the report under that provider's name, so that it counts once.
    */
   static PaymentReversalFact attributeToKnownProvider(PaymentReversalFact fact, Receipt receipt) {
     Stream<String> ofReversals =

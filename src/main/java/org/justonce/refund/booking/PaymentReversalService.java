@@ -281,8 +281,7 @@ public record PaymentReversalService(
       MatchedReport report, Optional<Order> namedOrder, Arrival arrival) {
     PaymentReversalFact fact = report.fact();
     Optional<PaymentReversal> known = report.booked();
-    // A reversal that was reported before its order existed gets no order until its payment is
-    // known.
+    // A reversal that preceded its order gets no order until its payment is known.
     boolean waitsForPayment =
         known.filter(reversal -> reversal.isUnassignedOf(fact.payment())).isPresent();
     Optional<Order> order =
