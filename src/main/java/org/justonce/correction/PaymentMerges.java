@@ -117,6 +117,7 @@ public record PaymentMerges(
     if (rejection.isPresent()) {
       return rejected(rejection.get());
     }
+    // If the provider has reported more, the excess becomes an unapplied payment.
     long keptMinor = Math.min(kept.amountMinor(), duplicate.amountMinor());
     long changeMinor = kept.orderId() == null ? 0 : keptMinor - kept.amountMinor();
     Set<OrderEffect> effects = new LinkedHashSet<>();
@@ -130,14 +131,15 @@ public record PaymentMerges(
   /** Says why the two cannot be the same money. Only a confirmation may have another amount. */
   private static Optional<String> checkSameMoney(Pair pair) {
     Payment duplicate = pair.duplicate;
-    // Within one receipt, a split's share or a shop's payment is money of its own.
-    boolean isOwnMoney =
+    // Within one receipt, only a provider's further report can be a duplicate.
+    boolean cannotBeDuplicate =
         pair.isOneReceipt() && (duplicate.splitFrom() != null || duplicate.confirmation() != null);
     boolean hasOtherAmount = !pair.kept.amountMinor().equals(duplicate.amountMinor());
-    if (!pair.isConfirmation() && (hasOtherAmount || isOwnMoney)) {
+    if (!pair.isConfirmation() && (hasOtherAmount || cannotBeDuplicate)) {
       return Optional.of("These payments differ in amount, or are parts of one transfer.");
     }
     ReceiptPart.Use use = pair.duplicateReceipt.part(duplicate.id()).orElseThrow().use();
+    // Nobody has said that the kept payment's other parts are money of the other receipt.
     boolean hasOtherParts = !pair.isOneReceipt() && pair.keptReceipt.parts().size() > 1;
     if (hasOtherParts || use == ReceiptPart.Use.MARKED_REFUNDED) {
       return Optional.of("One of the payments has other parts, or is marked as refunded.");

@@ -119,9 +119,9 @@ public record PaymentResolutionService(
   }
 
   /**
-   * Plans applying a readable payment. The amount that the operator vouches for counts towards the
-   * approval threshold ("at risk"). If the provider has reported the payment for this very order,
-   * only the difference from what is left of the payment counts.
+   * Plans applying a readable payment. What no provider confirms counts towards the approval
+   * threshold ("at risk"). For an order of 100 and a payment of 98 that is accepted in full, that
+   * is 2 if the provider has named this order, and otherwise 100.
    */
   Plan<ResolutionResult> planAllocation(
       LockedReceipt locked,
@@ -131,15 +131,15 @@ public record PaymentResolutionService(
       Decision decision) {
     Receipt receipt = locked.current();
     ReceiptPart part = receipt.part(payment.id()).orElseThrow();
-    long reversedMinor = receipt.missingMinor(part);
-    if (reversedMinor > 0 && requestedRule == AmountRule.MUST_FIT) {
-      return rejected(PaymentProblem.reversed(part.amountMinor(), part.currency(), reversedMinor));
+    long missingMinor = receipt.missingMinor(part);
+    if (missingMinor > 0 && requestedRule == AmountRule.MUST_FIT) {
+      return rejected(PaymentProblem.reversed(part.amountMinor(), part.currency(), missingMinor));
     }
     PaymentFact fact = payment.factFor(order.id()).at(receipt.provider());
     Arrival arrival = Arrival.byOperator(decision.operator());
-    // If the amount fits, the operator has accepted only that some of it has gone back.
+    // A payment of 100, of which 30 are refunded, pays an order of 100 without a write-off.
     AmountRule rule =
-        reversedMinor > 0 && allocations.check(order, fact, AmountRule.MUST_FIT).isEmpty()
+        missingMinor > 0 && allocations.check(order, fact, AmountRule.MUST_FIT).isEmpty()
             ? AmountRule.MUST_FIT
             : requestedRule;
     Optional<Refusal> rejection = allocations.check(order, fact, rule);
@@ -153,13 +153,13 @@ public record PaymentResolutionService(
           });
     }
     OrderEffect effect = order.effectOf(part.amountMinor(), rule);
-    // Accepting a difference, or money that has partly gone back, vouches for all that is due.
-    boolean acceptsLess = requestedRule == AmountRule.ACCEPT_DIFFERENCE || reversedMinor > 0;
-    long vouchedMinor = acceptsLess ? effect.outstandingMinor() : part.amountMinor();
+    // In both cases, the operator settles all that is due with less money than that.
+    boolean acceptsLess = requestedRule == AmountRule.ACCEPT_DIFFERENCE || missingMinor > 0;
+    long settledMinor = acceptsLess ? effect.outstandingMinor() : part.amountMinor();
     long atRiskMinor =
-        isReportedFor(order, payment)
-            ? Math.abs(vouchedMinor - receipt.refundableMinor(part))
-            : Math.max(vouchedMinor, part.amountMinor());
+        hasProviderNamed(order, payment)
+            ? Math.abs(settledMinor - receipt.refundableMinor(part))
+            : Math.max(settledMinor, part.amountMinor());
     return Plan.of(
         order.riskOf(effect, part.amountMinor(), atRiskMinor),
         () -> {
@@ -169,7 +169,8 @@ public record PaymentResolutionService(
         });
   }
 
-  private static boolean isReportedFor(Order order, Payment payment) {
+  /** False for a split's share, a further report, and a payment that has left an order. */
+  private static boolean hasProviderNamed(Order order, Payment payment) {
     return order.id().equals(payment.namedOrderId())
         && payment.door() != Door.OPERATOR
         && !payment.hasGeneratedRef()

@@ -413,10 +413,6 @@ public class Order {
     return lastSequence;
   }
 
-  boolean belongsTo(String someTenant) {
-    return tenant.equals(someTenant);
-  }
-
   public String id() {
     return id;
   }

@@ -56,7 +56,7 @@ class OrderReader {
   Optional<OrderView> read(String tenant, String id) {
     try (Connection connection = dataSource.getConnection()) {
       List<Row> rows = ORDER_WITH_LINES.on(connection, id);
-      if (rows.isEmpty() || !rows.get(0).order().belongsTo(tenant)) {
+      if (rows.isEmpty() || !rows.get(0).order().tenant().equals(tenant)) {
         return Optional.empty();
       }
       Order order = rows.get(0).order();

@@ -38,8 +38,10 @@ public record UnconfirmedPayments(
   public UnconfirmedPayments {}
 
   /**
-   * Records a provider's report whose reference is in use. It confirms or corrects an unconfirmed
-   * payment, unless it names another order or currency. Any other new report waits for an operator.
+   * Records a provider's report whose reference an existing payment has. A repeat changes no
+   * amount, and only confirms that payment. Any other report gets a row of its own. If it is the
+   * same money as an unconfirmed payment, with that order and currency, it then corrects the
+   * amount. Otherwise it waits for an operator.
    *
    * @param toStore the report, without its order if the provider may not pay that order
    * @param namedOrder null if the report names no existing order
@@ -52,52 +54,51 @@ public record UnconfirmedPayments(
       return Optional.empty();
     }
     LockedReceipt receipt = locks.lock(found.id());
-    Payment first = receipt.payment(found.id());
-    if (confirmIfRecorded(receipt, first, report)) {
+    Payment existing = receipt.payment(found.id());
+    if (confirmIfRecorded(receipt, existing, report)) {
       return Optional.empty();
     }
     // After a database restore, a webhook may name the lost order, while a message has paid the
     // order that replaced it. That is the same money. Two webhooks, however, may be two shares of
     // one transfer.
     boolean isOfLostOrder =
-        first.door() == Door.QUEUE
+        existing.door() == Door.QUEUE
             && arrival.door() == Door.CALLBACK
             && namedOrder == null
             && Identifiers.isWellFormed(report.orderId())
-            && first.orderId() != null
-            && first.hasAmountOf(report);
+            && existing.orderId() != null
+            && existing.hasAmountOf(report);
     boolean isSameMoney =
-        (first.isUnconfirmed() || isOfLostOrder)
-            && receipt.current().part(first.id()).isPresent()
-            && first.currency().equals(report.currency())
-            && (namedOrder == null || first.isFor(namedOrder.id()));
+        (existing.isUnconfirmed() || isOfLostOrder)
+            && receipt.current().part(existing.id()).isPresent()
+            && existing.currency().equals(report.currency())
+            && (namedOrder == null || existing.isFor(namedOrder.id()));
     Payment added = receipt.addFurtherReport(toStore, arrival);
     if (!isSameMoney) {
       bookkeeper.book(receipt, arrival);
       return Optional.empty();
     }
-    correct(receipt, first, added, namedOrder, arrival);
-    return Optional.of(first);
+    correct(receipt, existing, added, namedOrder, arrival);
+    return Optional.of(existing);
   }
 
-  /** Whether this very report is recorded. An unconfirmed payment that it repeats is confirmed. */
-  boolean confirmIfRecorded(Payment withReference, PaymentFact report) {
-    if (!isConfirmedBy(withReference, report)) {
-      return receipts.isRecorded(withReference, report);
+  /** Returns whether the report is a repeat, and if so confirms an unconfirmed payment. */
+  boolean confirmIfRecorded(Payment existing, PaymentFact report) {
+    if (!isConfirmedBy(existing, report)) {
+      return receipts.isRecorded(existing, report);
     }
-    LockedReceipt receipt = locks.lock(withReference.id());
-    return confirmIfRecorded(receipt, receipt.payment(withReference.id()), report);
+    LockedReceipt receipt = locks.lock(existing.id());
+    return confirmIfRecorded(receipt, receipt.payment(existing.id()), report);
   }
 
   /** Checks under the lock, because an operator may just have dismissed or merged the payment. */
-  private boolean confirmIfRecorded(
-      LockedReceipt receipt, Payment withReference, PaymentFact report) {
-    if (isConfirmedBy(withReference, report)) {
+  private boolean confirmIfRecorded(LockedReceipt receipt, Payment existing, PaymentFact report) {
+    if (isConfirmedBy(existing, report)) {
       receipt.rows().stream()
           .filter(Payment::mayBeUnconfirmed)
           .forEach(row -> receipt.payment(row.id()).setConfirmation(PaymentConfirmation.CONFIRMED));
     }
-    return receipts.isRecorded(withReference, report);
+    return receipts.isRecorded(existing, report);
   }
 
   private static boolean isConfirmedBy(Payment payment, PaymentFact report) {
@@ -151,8 +152,8 @@ public record UnconfirmedPayments(
     if (duplicate.status() == Payment.Status.REFUNDED) {
       duplicate.reopen();
     }
-    // A kept row from another receipt is linked to its duplicate, so that the daily totals count
-    // the two once.
+    // The daily totals must count the two once. Rows of different reports need a link for that,
+    // while a further report's row is just left out once it is dismissed.
     duplicate.dismissFor(
         receipt.hasAbsorbed(kept.id()) ? kept : null, decision, StoredInstant.now());
     if (duplicate.amountMinor() > keptMinor) {

@@ -294,7 +294,7 @@ public class Payment {
     return status == Status.UNAPPLIED && MESSAGE_DISCARDED.equals(reason);
   }
 
-  /** Whether it has never paid an order, and at most its provider has sent it back. */
+  /** Whether it has never paid an order, and is unapplied or was refunded by its provider. */
   public boolean isUndecided() {
     return savedNamedOrderId == null
         && (status == Status.UNAPPLIED
@@ -378,10 +378,9 @@ public class Payment {
     if (status != Status.UNAPPLIED && !(dismissesUnconfirmed && status == Status.REFUNDED)) {
       return Optional.of(PaymentProblem.conflict("The payment is " + status + "."));
     }
-    if (action == ResolutionAction.DISMISS
-        && isReadable()
-        && !isUnconfirmed()
-        && (!hasGeneratedRef() || splitId != null)) {
+    boolean isFurtherReport = hasGeneratedRef() && splitId == null;
+    boolean mayBeNoMoney = !isReadable() || isUnconfirmed() || isFurtherReport;
+    if (action == ResolutionAction.DISMISS && !mayBeNoMoney) {
       return Optional.of(
           PaymentProblem.conflict("The payment's data is readable, so it cannot be dismissed."));
     }

@@ -147,13 +147,6 @@ class OrderTest {
         .containsExactly(1, 2, 3);
   }
 
-  @Test
-  void itBelongsToItsTenantOnly() {
-    assertThat(order().belongsTo("acme")).isTrue();
-    assertThat(order().belongsTo("Acme")).isFalse();
-    assertThat(order().belongsTo("globex")).isFalse();
-  }
-
   private static Order order(OrderLine... lines) {
     List<OrderLine> all =
         lines.length == 0 ? List.of(new OrderLine(1, "a", 1, 100)) : List.of(lines);

@@ -5,6 +5,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
@@ -61,6 +62,27 @@ public final class VirtualClock implements AutoCloseable {
 
   interface SqlRewriter {
     String rewrite(Connection connection, String sql) throws SQLException;
+  }
+
+  /**
+   * Wraps a data source so that it notes the records' methods that run a statement, as {@code
+   * Class.method}.
+   */
+  public static DataSource notingRecordMethods(DataSource source, Set<String> methods) {
+    StackWalker stack = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
+    return rewritingProxy(
+        DataSource.class,
+        source,
+        (connection, sql) -> {
+          stack.forEach(
+              frame -> {
+                if (frame.getDeclaringClass().isRecord()) {
+                  methods.add(
+                      frame.getDeclaringClass().getSimpleName() + "." + frame.getMethodName());
+                }
+              });
+          return sql;
+        });
   }
 
   static <T> T rewritingProxy(Class<T> type, T delegate, SqlRewriter rewrite) {

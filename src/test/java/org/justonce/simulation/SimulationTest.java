@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +21,7 @@ import org.justonce.platform.Migrated;
 import org.justonce.platform.OnPostgres;
 import org.justonce.platform.SeededClassLoader;
 import org.justonce.platform.SeededEnvironment;
+import org.justonce.platform.VirtualClock;
 import org.justonce.provider.reconcile.TestedShop;
 
 /**
@@ -72,7 +74,11 @@ class SimulationTest {
   @Test
   void everyRandomRunKeepsTheInvariants(@Migrated DataSource database) {
     Map<String, Integer> rowCounts = new TreeMap<>();
-    try (TestedShop testedShop = new TestedShop(SeededEnvironment.wrap(database))) {
+    // A service that is a record has no proxy that could note its calls.
+    Set<String> calledMethods = new HashSet<>();
+    DataSource noting =
+        VirtualClock.notingRecordMethods(SeededEnvironment.wrap(database), calledMethods);
+    try (TestedShop testedShop = new TestedShop(noting)) {
       shop = testedShop;
       approvalServices = new Simulation.Gates(shop);
       for (int run = 0; run * Simulation.ORDERS_PER_RUN < ORDERS; run++) {
@@ -94,10 +100,11 @@ class SimulationTest {
     assumeTrue(
         ORDERS >= DEFAULT_ORDERS,
         "The histories hold, but fewer than " + DEFAULT_ORDERS + " cannot show their coverage");
+    calledMethods.addAll(shop.services.transactions.calledMethods);
     assertThat(moneyMethods())
         .as("methods that move money: make each an action, or declare it harmless in MoneyMethods")
         .filteredOn(method -> !MoneyMethods.BEHIND_SERVICES.contains(method.split("\\.", 2)[0]))
-        .isSubsetOf(shop.services.transactions.calledMethods);
+        .isSubsetOf(calledMethods);
   }
 
   @Test

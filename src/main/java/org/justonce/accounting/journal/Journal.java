@@ -9,6 +9,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.justonce.payment.Arrival;
@@ -65,37 +67,33 @@ public record Journal(Database database) {
     List<String> changedIds =
         JournalMarks.PAYMENT.mark(
             database, paymentIds, JournalMarks.PAYMENT.unjournaledCondition());
-    // This leaves out a refund that was deleted meanwhile, because it only released a hold.
-    List<String> reversalIds =
-        JournalMarks.MONEY_BACK.mark(
-            database, receipt.reversals().stream().map(Reversal::id).toList(), "1 = 1");
-    List<String> sourceIds = Stream.concat(paymentIds.stream(), reversalIds.stream()).toList();
+    // Marking returns only rows that still exist. A refund that was a hold's release may be gone.
+    List<String> reversalIds = receipt.reversals().stream().map(Reversal::id).toList();
+    List<String> sourceIds = new ArrayList<>(paymentIds);
+    sourceIds.addAll(JournalMarks.MONEY_BACK.mark(database, reversalIds, "1 = 1"));
 
     Map<Position, Long> before = balanceOf(sourceIds);
+    // What "mark as refunded" has refunded cannot grow later, unless it is marked anew.
     ToLongFunction<String> manualRefundCap =
         id -> changedIds.contains(id) ? Long.MAX_VALUE : manualRefundMinor(before, id);
     List<Holding> after = ReceiptHoldings.of(database, locked, arrival).all(manualRefundCap);
-    record(
-        before,
-        after.stream().filter(each -> sourceIds.contains(each.position().sourceId())).toList(),
-        arrival);
+    Predicate<Holding> stillExists = each -> sourceIds.contains(each.position().sourceId());
+    record(before, after.stream().filter(stillExists).toList(), arrival);
+    recordWriteOffs(receipt, before.keySet().stream().map(Position::orderId), arrival);
+  }
 
+  private void recordWriteOffs(Receipt receipt, Stream<String> formerOrderIds, Arrival arrival) {
     List<String> orderIds =
-        Stream.concat(
-                before.keySet().stream().map(Position::orderId),
-                receipt.parts().stream().map(ReceiptPart::orderId))
+        Stream.concat(formerOrderIds, receipt.parts().stream().map(ReceiptPart::orderId))
             .filter(Objects::nonNull)
             .distinct()
             .toList();
     for (WriteOffDifference writeOff : WriteOffDifference.lockAndRead(database, orderIds)) {
-      // A write-off that the catch-up job finds is older than the journal, so it gets the time of
-      // its payment.
-      Instant at =
-          receipt
-              .allocationOf(writeOff.orderId())
-              .filter(any -> writeOff.isFirst() && arrival.door() == null)
-              .map(ReceiptPart::appliedAt)
-              .orElseGet(StoredInstant::now);
+      // If nobody has caused an order's first write-off entry, the write-off is older than the
+      // journal. It then gets the time of its payment.
+      boolean isOld = writeOff.isFirst() && arrival.door() == null;
+      Optional<ReceiptPart> payment = receipt.allocationOf(writeOff.orderId()).filter(any -> isOld);
+      Instant at = payment.map(ReceiptPart::appliedAt).orElseGet(StoredInstant::now);
       append(List.of(entry(writeOff.change(), at, arrival)));
     }
   }

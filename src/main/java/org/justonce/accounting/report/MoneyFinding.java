@@ -25,7 +25,7 @@ public record MoneyFinding(
         ofUnassigned(
             """
             (SELECT SUM(x.amount_minor) FROM payment p, money_back x
-              WHERE %1$s AND x.payment_id = p.id AND x.currency = b.currency AND x.state IN (%2$s))
+              WHERE %1$s AND x.payment_id = p.id AND x.currency = b.currency AND x.state %2$s)
             - (SELECT SUM(p.amount_minor) FROM payment p WHERE %1$s AND p.currency = b.currency AND p.status <> 'DISMISSED')"""
                 .formatted(
                     "(p.id = b.payment_id OR p.receipt_id = b.payment_id)",

@@ -17,8 +17,8 @@ import org.justonce.payment.receipt.LegacyLinks;
  */
 public final class MovementSql {
 
-  /** The states of a refund or dispute in which its money is gone. */
-  static final String TAKES_MONEY = "'DONE', 'OPEN', 'LOST'";
+  /** The test of a reversal's state. With a plain IN, Derby fails to compile some hash joins. */
+  static final String TAKES_MONEY = "NOT IN ('FAILED', 'WON')";
 
   /** The payment p is this application's, is not dismissed, and replaces no earlier payment. */
   private static final String IS_ORDINARY =
@@ -47,7 +47,7 @@ public final class MovementSql {
       CASE WHEN p.journaled_as IS NOT NULL
         THEN -(SELECT SUM(j.amount_minor) FROM journal_entry j WHERE j.source_id = p.id AND j.subject = 'REFUND')
         ELSE p.amount_minor - (%s) - COALESCE((SELECT SUM(b.amount_minor) FROM money_back b
-          WHERE %s AND b.currency = p.currency AND b.state IN (%s)), 0) END"""
+          WHERE %s AND b.currency = p.currency AND b.state %s), 0) END"""
           .formatted(reversedOfPayment(), LegacyLinks.joins("p", "b").get(1), TAKES_MONEY);
 
   /**
@@ -160,9 +160,9 @@ public final class MovementSql {
   static String reversedOfPayment() {
     return """
         COALESCE((SELECT SUM(b.amount_minor) FROM money_back b
-          WHERE b.payment_id = p.id AND b.unassigned_minor IS NULL AND b.currency = p.currency AND b.state IN (%1$s)), 0)
+          WHERE b.payment_id = p.id AND b.unassigned_minor IS NULL AND b.currency = p.currency AND b.state %1$s), 0)
         + COALESCE((SELECT SUM(s.amount_minor) FROM reversal_share s, money_back b
-          WHERE s.payment_id = p.id AND b.id = s.reversal_id AND b.state IN (%1$s)), 0)"""
+          WHERE s.payment_id = p.id AND b.id = s.reversal_id AND b.state %1$s), 0)"""
         .formatted(TAKES_MONEY);
   }
 
