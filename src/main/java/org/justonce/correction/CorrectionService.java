@@ -88,6 +88,7 @@ public record CorrectionService(
         : planWriteOff(correction.targetId(), decision);
   }
 
+  /** Without an order, it unapplies the payment, or reopens one that is marked as refunded. */
   private Plan<CorrectionResult> planMove(Correction.Move move, Decision decision) {
     LockedReceipt receipt = locks.lock(move.targetId(), move.orderId()).orElse(null);
     Optional<Order> target = orders.lock(move.orderId());
@@ -109,7 +110,7 @@ public record CorrectionService(
               "The payment is a part payment of this order already. Write off the rest instead.")
           : repeated();
     }
-    // The row says that the money was held, and the receipt whether it is still not captured.
+    // The row's HELD may be out of date. The receipt knows whether it was captured since.
     if (payment.orderId() == null
         || (payment.confirmation() == PaymentConfirmation.HELD
             && receipt.current().parts().get(0).confirmation() == PaymentConfirmation.HELD)) {

@@ -113,7 +113,9 @@ public record PaymentMerges(
           : conflict("A payment that was dismissed or split holds no money.");
     }
     Optional<Refusal> rejection =
-        checkSameMoney(pair).map(PaymentProblem::conflict).or(() -> checkRefundsAndTenant(pair));
+        reasonNotSameMoney(pair)
+            .map(PaymentProblem::conflict)
+            .or(() -> checkRefundsAndTenant(pair));
     if (rejection.isPresent()) {
       return rejected(rejection.get());
     }
@@ -129,7 +131,7 @@ public record PaymentMerges(
   }
 
   /** Says why the two cannot be the same money. Only a confirmation may have another amount. */
-  private static Optional<String> checkSameMoney(Pair pair) {
+  private static Optional<String> reasonNotSameMoney(Pair pair) {
     Payment duplicate = pair.duplicate;
     // Within one receipt, only a provider's further report can be a duplicate.
     boolean cannotBeDuplicate =
@@ -139,7 +141,7 @@ public record PaymentMerges(
       return Optional.of("These payments differ in amount, or are parts of one transfer.");
     }
     ReceiptPart.Use use = pair.duplicateReceipt.part(duplicate.id()).orElseThrow().use();
-    // Nobody has said that the kept payment's other parts are money of the other receipt.
+    // The operator has matched only the kept payment, and not the other parts of its receipt.
     boolean hasOtherParts = !pair.isOneReceipt() && pair.keptReceipt.parts().size() > 1;
     if (hasOtherParts || use == ReceiptPart.Use.MARKED_REFUNDED) {
       return Optional.of("One of the payments has other parts, or is marked as refunded.");

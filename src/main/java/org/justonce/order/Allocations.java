@@ -136,7 +136,7 @@ public record Allocations(
    */
   void writeOffUncaptured(
       LockedReceipt receipt, Order order, PaymentAuthorization hold, long capturedMinor) {
-    bookkeeper.bookWithoutRelease(receipt, hold);
+    bookkeeper.removeReleaseRefundAndBook(receipt, hold);
     long uncapturedMinor = order.totalMinor() - capturedMinor - order.amounts().writtenOffMinor();
     writeOff(order, Math.min(order.owedMinor(), uncapturedMinor), Arrival.byNobody());
   }

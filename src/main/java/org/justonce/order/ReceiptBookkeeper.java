@@ -51,7 +51,7 @@ public record ReceiptBookkeeper(
     book(receipt, ReversalAssignment.assignAfterChange(before, receipt.current()), arrival);
   }
 
-  /** Books a receipt whose refunds and disputes get the shares that they have in the copy. */
+  /** Books a receipt whose refunds and disputes get the shares in {@code assigned}. */
   public void book(LockedReceipt receipt, Receipt assigned, Arrival arrival) {
     updateOrders(receipt, assigned, Optional.empty());
     orders.journal().recordReceipt(receipt, arrival);
@@ -63,6 +63,11 @@ public record ReceiptBookkeeper(
     orders.journal().recordReceipt(receipt, report.arrival());
   }
 
+  /**
+   * Stores the shares, and brings each changed reversal to the orders that have or had a share in
+   * it. A shop that was told of a share which has changed gets a "retraction" event, and then an
+   * event for the new share.
+   */
   private void updateOrders(LockedReceipt receipt, Receipt assigned, Optional<Report> report) {
     List<Reversal> changed = receipt.saveShares(assigned);
     Set<String> orderIds = new TreeSet<>();
@@ -80,11 +85,11 @@ public record ReceiptBookkeeper(
         if (assigned.sharesByOrder(reversal).containsKey(orderId)) {
           events.endDeferredRetraction(order, assigned, reversal, !before.equals(order.amounts()));
         }
-        Optional<Report> news = report.filter(any -> any.reversalId().equals(reversal.id()));
-        if (events.tryRetract(order, assigned, reversal, news.isPresent())) {
+        Optional<Report> itsReport = report.filter(any -> any.reversalId().equals(reversal.id()));
+        if (events.tryRetract(order, assigned, reversal, itsReport.isPresent())) {
           reassignedIds.add(reversal.id());
         }
-        events.announce(order, assigned, reversal, news);
+        events.announce(order, assigned, reversal, itsReport);
       }
       settleIfNothingDue(order);
     }
@@ -93,7 +98,7 @@ public record ReceiptBookkeeper(
   }
 
   /** Books the receipt, after removing any refund that only released the rest of this hold. */
-  void bookWithoutRelease(LockedReceipt receipt, PaymentAuthorization hold) {
+  void removeReleaseRefundAndBook(LockedReceipt receipt, PaymentAuthorization hold) {
     for (Reversal reversal : receipt.current().reversals()) {
       if (holdStore.tryMatchRelease(hold, reversals.get(reversal.id()).toFact())) {
         remove(receipt, reversal, Arrival.byNobody());

@@ -71,7 +71,8 @@ public class ReleaseService {
   private void removeRelease(PaymentAuthorization hold) {
     authorizations
         .findPayment(hold)
-        .ifPresent(payment -> bookkeeper.bookWithoutRelease(locks.lock(payment.id()), hold));
+        .ifPresent(
+            payment -> bookkeeper.removeReleaseRefundAndBook(locks.lock(payment.id()), hold));
     authorizations.deleteReleaseRefund(hold);
   }
 

@@ -18,8 +18,8 @@ import org.justonce.platform.Database;
 import org.justonce.platform.SqlChange;
 
 /**
- * Enters the money that release 1.1.0 or earlier wrote into the journal, and changes no amount.
- * Nodes may run it concurrently. Transaction: a new one for each call.
+ * Journals the money that release 1.1.0 or earlier has recorded, and changes no amount. Nodes may
+ * run it concurrently. Transaction: a new one for each call.
  */
 @ApplicationScoped
 @Transactional(Transactional.TxType.REQUIRES_NEW)
@@ -62,7 +62,7 @@ public class JournalCatchUp {
    * This takes three statements, where loading each receipt would take hours in a large shop.
    */
   public List<String> recordPlainPayments(List<String> paymentIds) {
-    locks.lock(List.of(), List.of());
+    locks.lock(List.of(), List.of()); // Derby needs the table of orders to be locked first.
     String sql =
         PLAIN_PAYMENTS.formatted(PaymentView.SELECT, Journal.placeholders(paymentIds.size()));
     List<PlainPayment> plain =

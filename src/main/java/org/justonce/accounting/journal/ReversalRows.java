@@ -24,8 +24,9 @@ record ReversalRows(Database database) {
   }
 
   /**
-   * Whether the reversal is a second copy. If two providers share a Stripe account, earlier
-   * releases recorded it and its payment for both. Stripe's pi_ ids are globally unique.
+   * Whether another provider has this reversal, and a live or split payment for it. Earlier
+   * releases recorded both for each provider on a shared Stripe account, whose pi_ ids are globally
+   * unique.
    */
   boolean isLegacyStripeCopy(String reversalId) {
     String sql =

@@ -19,7 +19,7 @@ public record ReceiptRows(Database database) {
       rows.add(first);
       rows.addAll(where("receipt_id = ?", first.id()));
       rows.addAll(LegacyLinks.derivedFrom(this, first));
-      // Release 1.1.0 may have linked this row to another one than the first, which hides it above.
+      // Those queries miss a row that release 1.1.0 has linked to another row than the first.
       if (rows.stream().noneMatch(other -> other.id().equals(paymentId))) {
         rows.add(row);
       }
