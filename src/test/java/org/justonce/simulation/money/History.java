@@ -40,6 +40,7 @@ final class History {
   private final Incidents incidents;
   private final Bookkeeper bookkeeper;
   private final Closing closing;
+  private final Books books;
   private final Oracle oracle;
   private final RefundProbe refundProbe;
   private final SecondProvider secondProvider;
@@ -59,7 +60,7 @@ final class History {
     this.state = state;
     this.approvalServices = approvalServices;
     scenario = state.scenario;
-    Books books = new Books(state);
+    books = new Books(state);
     OperatorCommands commands = new OperatorCommands(state, approvalServices);
     provider =
         scenario.has(Protocol.STRIPE) ? new FakeStripe(state.shop) : new FakeGenericProvider(state);
@@ -194,8 +195,11 @@ final class History {
       return evidence;
     }
     restore();
-    // The restore has lost the record of the share from which a refund was requested.
-    return incident.isRefundHere() && payment.shares.size() > 1
+    // The restore has lost the record of the share from which a refund was requested. An operator's
+    // mistake can leave one share in several unapplied payments.
+    boolean hasSeveralSources =
+        payment.shares.size() > 1 || Books.unapplied(books.partsOf(payment)).size() > 1;
+    return incident.isRefundHere() && hasSeveralSources
         ? Optional.of(Incidents.Evidence.UNCLEAR)
         : evidence;
   }
