@@ -13,6 +13,9 @@ public class JobRecorder {
   /** Synchronizes the job, so that a run by a test does not overlap with a scheduled run. */
   @AroundInvoke
   public Object record(InvocationContext call) throws Exception {
+    if (!call.getMethod().getName().equals("every")) {
+      return call.proceed();
+    }
     Object[] parameters = call.getParameters();
     Runnable job = (Runnable) parameters[2];
     Runnable synchronizedJob =
