@@ -88,55 +88,79 @@ public record CorrectionService(
         : planWriteOff(correction.targetId(), decision);
   }
 
-  /** Without an order, it unapplies the payment, or reopens one that is marked as refunded. */
   private Plan<CorrectionResult> planMove(Correction.Move move, Decision decision) {
     LockedReceipt receipt = locks.lock(move.targetId(), move.orderId()).orElse(null);
-    Optional<Order> target = orders.lock(move.orderId());
-    if (receipt == null || (move.orderId() != null && target.isEmpty())) {
-      return rejected(
-          receipt == null
-              ? PaymentProblem.notFound(move.targetId())
-              : OrderProblem.notFound(move.orderId()));
+    if (receipt == null) {
+      return rejected(PaymentProblem.notFound(move.targetId()));
     }
     Payment payment = receipt.payment(move.targetId());
-    if (target.isEmpty() && payment.isReadable() && payment.isResolvedBy(ResolutionAction.REFUND)) {
-      return planReopening(receipt, payment, decision);
+    if (move.orderId() == null) {
+      return planUnapplying(receipt, payment, decision);
     }
-    boolean isUnapplied = payment.status() == Payment.Status.UNAPPLIED;
-    if (target.map(order -> payment.isAppliedTo(order.id())).orElse(isUnapplied)) {
-      return move.rule() == AmountRule.ACCEPT_DIFFERENCE
-              && target.filter(order -> order.dueMinor() > 0).isPresent()
+    Order target = orders.lock(move.orderId()).orElse(null);
+    if (target == null) {
+      return rejected(OrderProblem.notFound(move.orderId()));
+    }
+    if (payment.isAppliedTo(target.id())) {
+      return move.rule() == AmountRule.ACCEPT_DIFFERENCE && target.dueMinor() > 0
           ? conflict(
               "The payment is a part payment of this order already. Write off the rest instead.")
           : repeated();
     }
-    // The row's HELD may be out of date. The receipt knows whether it was captured since.
-    if (payment.orderId() == null
-        || (payment.confirmation() == PaymentConfirmation.HELD
-            && receipt.current().parts().get(0).confirmation() == PaymentConfirmation.HELD)) {
-      return conflict("Only a captured payment that is applied to an order can be moved.");
-    }
-    Optional<Plan<ResolutionResult>> allocation =
-        target.map(
-            order -> resolutions.planAllocation(receipt, payment, order, move.rule(), decision));
-    Optional<Refusal> rejection =
-        receipt.current().refusalToUse(payment.id()).or(() -> allocation.flatMap(Plan::rejection));
+    Optional<Refusal> rejection = refusalToLeaveOrder(receipt.current(), payment);
     if (rejection.isPresent()) {
       return rejected(rejection.get());
     }
+    Plan<ResolutionResult> applying =
+        resolutions.planAllocation(receipt, payment, target, move.rule(), decision);
+    return applying.rejection().isPresent()
+        ? rejected(applying.rejection().get())
+        : planLeaving(
+            payment, decision, applying.risk().orElseThrow().effects(), applying::execute);
+  }
+
+  /** A move to no order makes the payment unapplied again, even if it is marked as refunded. */
+  private Plan<CorrectionResult> planUnapplying(
+      LockedReceipt receipt, Payment payment, Decision decision) {
+    if (payment.status() == Payment.Status.UNAPPLIED) {
+      return repeated();
+    }
+    if (payment.isReadable() && payment.isResolvedBy(ResolutionAction.REFUND)) {
+      return planReopening(receipt, payment, decision);
+    }
+    Runnable booking = () -> bookkeeper.book(receipt, Arrival.byOperator(decision));
+    return refusalToLeaveOrder(receipt.current(), payment)
+        .map(CorrectionResult::rejected)
+        .orElseGet(() -> planLeaving(payment, decision, List.of(), booking));
+  }
+
+  private static Optional<Refusal> refusalToLeaveOrder(Receipt receipt, Payment payment) {
+    String detail = "Only a captured payment that is applied to an order can be moved.";
+    // The row still says HELD after a capture, so the receipt has the last word.
+    boolean isOnlyHeld =
+        payment.confirmation() == PaymentConfirmation.HELD
+            && receipt.parts().get(0).confirmation() == PaymentConfirmation.HELD;
+    return payment.orderId() == null || isOnlyHeld
+        ? Optional.of(PaymentProblem.conflict(detail))
+        : receipt.refusalToUse(payment.id());
+  }
+
+  /** Plans taking the payment from its order, and then the next step, which has these effects. */
+  private Plan<CorrectionResult> planLeaving(
+      Payment payment, Decision decision, List<OrderEffect> nextEffects, Runnable nextStep) {
     List<OrderEffect> effects = new ArrayList<>(allocations.effectsOfUnapplying(payment));
-    allocation.flatMap(Plan::risk).ifPresent(risk -> effects.addAll(risk.effects()));
+    effects.addAll(nextEffects);
     return planned(
         effects,
         payment.amountMinor(),
         payment.currency(),
         () -> {
-          if (payment.mayBeUnconfirmed()) {
+          if (payment.lacksProviderReport()) {
+            // Only a payment that is stored as unconfirmed can later be dismissed as no money.
             payment.setConfirmation(PaymentConfirmation.OPEN);
           }
           allocations.unapply(payment, decision);
-          allocation.ifPresentOrElse(
-              Plan::execute, () -> bookkeeper.book(receipt, Arrival.byOperator(decision)));
+          nextStep.run();
         });
   }
 
@@ -161,7 +185,7 @@ public record CorrectionService(
     if (order == null) {
       return rejected(OrderProblem.notFound(orderId));
     }
-    bookkeeper.refreshBalance(order);
+    bookkeeper.updateBalanceIfDisputed(order);
     long restMinor = order.dueMinor() + order.owedMinor();
     if (restMinor == 0 && order.amounts().writtenOffMinor() > 0) {
       return repeated();

@@ -17,7 +17,7 @@ import org.justonce.application.paging.Paging;
 import org.justonce.application.paging.Sort;
 import org.justonce.application.paging.SortedQuery;
 import org.justonce.application.paging.TimeRange;
-import org.justonce.payment.receipt.LegacyLinks;
+import org.justonce.payment.receipt.ReferenceLinks;
 import org.justonce.platform.Database;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredInstant;
@@ -33,7 +33,7 @@ public class DisputeList {
       """
       SELECT id, told_at, provider, back_ref, COALESCE(order_id, CASE WHEN unassigned_minor IS NULL THEN %s END),
         %%s, currency, state, due_by, reason FROM money_back"""
-          .formatted(LegacyLinks.ofPayment("pay.order_id", "money_back"));
+          .formatted(ReferenceLinks.ofPayment("pay.order_id", "money_back"));
 
   private static final int MAX_PER_ORDER = 100;
 
@@ -95,7 +95,7 @@ public class DisputeList {
               UNION SELECT d.id FROM payment p, money_back d WHERE p.order_id = ? AND %s AND d.unassigned_minor IS NULL
               UNION SELECT d.id FROM payment p, money_back d WHERE p.order_id = ? AND d.payment_id = COALESCE(p.receipt_id, p.id)
                 AND (d.unassigned_minor > 0 OR d.currency <> p.currency))"""
-                        .formatted(LegacyLinks.joins("p", "d").toArray()),
+                        .formatted(ReferenceLinks.joins("p", "d").toArray()),
                     orderId));
   }
 

@@ -4,6 +4,7 @@ import jakarta.inject.Inject;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.justonce.application.Refusal;
 import org.justonce.order.plan.OrderEffect;
 import org.justonce.payment.AmountRule;
@@ -39,7 +40,7 @@ public record Allocations(
 
   /** Why this money cannot be applied to the order; empty if it fits. */
   public Optional<Refusal> check(Order order, PaymentFact fact, AmountRule rule) {
-    bookkeeper.refreshBalance(order);
+    bookkeeper.updateBalanceIfDisputed(order);
     return providerTenants
         .rejectionFor(fact.provider(), order.tenant())
         .or(() -> order.refusalToAllocate(fact, rule));
@@ -128,6 +129,31 @@ public record Allocations(
     order.add(-payment.amountMinor(), -order.amounts().writtenOffMinor());
     history.noted(order, Payment.ALLOCATION_REVERSED, payment, payment.amountMinor(), arrival);
     orders.journal().recordWriteOff(order.id(), arrival);
+  }
+
+  /** Runs {@link LockedReceipt#merge}, and gives the kept payment's order the corrected amount. */
+  public void merge(
+      LockedReceipt receipt,
+      Payment kept,
+      Payment duplicate,
+      long keptMinor,
+      Decision decision,
+      Arrival arrival) {
+    long changeMinor = keptMinor - kept.amountMinor();
+    receipt.merge(kept, duplicate, keptMinor, decision);
+    Stream.of(kept.relatedOrderId(), duplicate.relatedOrderId())
+        .distinct()
+        .flatMap(id -> orders.lock(id).stream())
+        .forEach(order -> history.noted(order, "payments-merged", duplicate, keptMinor, arrival));
+    Order order = orders.lock(kept.orderId()).orElse(null);
+    if (order != null) {
+      order.add(changeMinor, 0);
+      if (changeMinor != 0) {
+        history.noted(order, "payment-corrected", kept, changeMinor, arrival);
+      }
+      bookkeeper.updateBalanceIfDisputed(order, receipt.current());
+      bookkeeper.settleIfNothingDue(order);
+    }
   }
 
   /**

@@ -70,7 +70,7 @@ record AuthorizationLifecycle(
   Optional<Payment> findUnconfirmedPayment(Order order, PaymentAuthorization hold) {
     return orders.paymentsOf(order).stream()
         .filter(
-            payment -> payment.mayBeUnconfirmed() && hold.isMeantBy(payment.factFor(order.id())))
+            payment -> payment.lacksProviderReport() && hold.isMeantBy(payment.factFor(order.id())))
         .findFirst();
   }
 

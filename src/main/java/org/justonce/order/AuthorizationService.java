@@ -93,7 +93,7 @@ public record AuthorizationService(
           store.add(usesFallback ? fact.withPageId(fallbackPageId) : fact, StoredInstant.now());
       // Only a provider's report proves a capture.
       Optional<Payment> reported =
-          lifecycle.findPayment(hold).filter(payment -> !payment.mayBeUnconfirmed());
+          lifecycle.findPayment(hold).filter(payment -> !payment.lacksProviderReport());
       reported.ifPresentOrElse(
           payment -> applyEarlyCapture(order, hold, payment),
           () -> lifecycle.attachOrRelease(order, hold, arrival));

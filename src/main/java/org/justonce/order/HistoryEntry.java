@@ -11,8 +11,10 @@ import java.io.Serializable;
 import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.Objects;
+import org.justonce.payment.Arrival;
 import org.justonce.payment.Door;
 import org.justonce.payment.PaymentFact;
+import org.justonce.platform.Identifiers;
 import org.justonce.platform.SqlChange;
 
 /** Something that happened to an order after it was placed. Written once. */
@@ -75,12 +77,15 @@ public class HistoryEntry {
   /** For JPA. */
   protected HistoryEntry() {}
 
-  HistoryEntry(String orderId, String id, Instant occurredAt, Type type, Door door) {
+  HistoryEntry(String orderId, Type type, Arrival arrival, Instant occurredAt) {
     this.orderId = orderId;
-    this.id = id;
+    this.id = Identifiers.next();
     this.occurredAt = occurredAt;
     this.type = type;
-    this.door = door;
+    this.door = arrival.door();
+    this.deliveryId = type == Type.PAYMENT_ATTEMPT ? arrival.deliveryId() : null;
+    this.actor = arrival.actor();
+    this.note = arrival.note();
   }
 
   HistoryEntry withOutcome(AttemptOutcome itsOutcome, String itsReason) {
@@ -99,21 +104,6 @@ public class HistoryEntry {
 
   HistoryEntry withProvider(String itsProvider) {
     provider = itsProvider;
-    return this;
-  }
-
-  HistoryEntry withDelivery(String itsDeliveryId) {
-    deliveryId = itsDeliveryId;
-    return this;
-  }
-
-  HistoryEntry withActor(String itsActor) {
-    actor = itsActor;
-    return this;
-  }
-
-  HistoryEntry withNote(String itsNote) {
-    note = itsNote;
     return this;
   }
 
@@ -141,56 +131,36 @@ public class HistoryEntry {
         note);
   }
 
-  String id() {
-    return id;
+  /** Tenants do not see which operator decided, or why. */
+  public HistoryView view(Order order, boolean forOperators) {
+    return new HistoryView(
+        id,
+        typeName(order),
+        occurredAt,
+        door,
+        outcome,
+        reason,
+        provider,
+        providerRef,
+        amountMinor,
+        currency,
+        deliveryId,
+        forOperators ? actor : null,
+        forOperators ? note : null);
   }
 
-  Instant occurredAt() {
-    return occurredAt;
-  }
-
-  Type type() {
-    return type;
-  }
-
-  Door door() {
-    return door;
-  }
-
-  AttemptOutcome outcome() {
-    return outcome;
-  }
-
-  String reason() {
-    return reason;
-  }
-
-  String provider() {
-    return provider;
-  }
-
-  String providerRef() {
-    return providerRef;
-  }
-
-  Long amountMinor() {
-    return amountMinor;
-  }
-
-  String currency() {
-    return currency;
-  }
-
-  String deliveryId() {
-    return deliveryId;
-  }
-
-  String actor() {
-    return actor;
-  }
-
-  String note() {
-    return note;
+  /** The attempt that settled the order is how it was paid, unless it was paid in parts. */
+  private String typeName(Order order) {
+    if (type == Type.PAYMENT_ATTEMPT && outcome == AttemptOutcome.APPLIED) {
+      boolean isPart = order.balance().allowsPartialPayments() && amountMinor < order.totalMinor();
+      return isPart ? "part-paid" : "paid";
+    }
+    return switch (type) {
+      case PAYMENT_ATTEMPT -> "payment-attempt";
+      case RESOLUTION -> "payment-resolution";
+      case CANCELLED -> "cancelled";
+      case EXPIRED -> "expired";
+    };
   }
 
   /** The primary key, as JPA wants it. */

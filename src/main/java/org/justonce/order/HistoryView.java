@@ -5,8 +5,6 @@ import static org.justonce.platform.SharedJson.JSON;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
 import org.justonce.payment.Door;
 
 /**
@@ -30,38 +28,11 @@ public record HistoryView(
     String actor,
     String note) {
 
-  /**
-   * The entries of a page; on the first page behind the order's being placed.
-   *
-   * @param forOperators whether the reader is one: who of them decided, and why, is not for tenants
-   */
-  public static List<HistoryView> of(
-      Order order, List<HistoryEntry> entries, boolean firstPage, boolean forOperators) {
-    List<HistoryView> views = new ArrayList<>();
-    if (firstPage) {
-      Instant at = order.createdAt();
-      views.add(
-          new HistoryView(
-              "", "placed", at, null, null, null, null, null, null, null, null, null, null));
-    }
-    for (HistoryEntry entry : entries) {
-      views.add(
-          new HistoryView(
-              entry.id(),
-              type(order, entry),
-              entry.occurredAt(),
-              entry.door(),
-              entry.outcome(),
-              entry.reason(),
-              entry.provider(),
-              entry.providerRef(),
-              entry.amountMinor(),
-              entry.currency(),
-              entry.deliveryId(),
-              forOperators ? entry.actor() : null,
-              forOperators ? entry.note() : null));
-    }
-    return views;
+  /** The first entry of each history, which has no row. */
+  public static HistoryView placed(Order order) {
+    Instant at = order.createdAt();
+    return new HistoryView(
+        "", "placed", at, null, null, null, null, null, null, null, null, null, null);
   }
 
   public HistoryView withNote(String newNote) {
@@ -102,23 +73,6 @@ public record HistoryView(
     addIfKnown(json, "actor", actor);
     addIfKnown(json, "note", note);
     return json.build();
-  }
-
-  /** The attempt that settled the order is how it was paid, unless it was paid in parts. */
-  private static String type(Order order, HistoryEntry entry) {
-    return switch (entry.type()) {
-      case PAYMENT_ATTEMPT -> {
-        if (entry.outcome() != AttemptOutcome.APPLIED) {
-          yield "payment-attempt";
-        }
-        yield order.balance().allowsPartialPayments() && entry.amountMinor() < order.totalMinor()
-            ? "part-paid"
-            : "paid";
-      }
-      case RESOLUTION -> "payment-resolution";
-      case CANCELLED -> "cancelled";
-      case EXPIRED -> "expired";
-    };
   }
 
   private static void addIfKnown(JsonObjectBuilder json, String name, String value) {

@@ -376,14 +376,11 @@ public class Order {
   /**
    * Cancels the order. The caller must release its stock, once.
    *
-   * @return whether it was waiting until now; false when it was cancelled before
    * @throws IllegalStateException when {@link #refusalToCancel} returns a rejection
    */
-  boolean cancel() {
+  void cancel() {
     requireNoRejection(refusalToCancel());
-    boolean wasWaiting = status == OrderStatus.INVENTORY_RESERVED;
     end(OrderStatus.CANCELLED);
-    return wasWaiting;
   }
 
   /**

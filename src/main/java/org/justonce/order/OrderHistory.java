@@ -7,10 +7,8 @@ import java.util.Optional;
 import org.justonce.application.Refusal;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Decision;
-import org.justonce.payment.Door;
 import org.justonce.payment.Payment;
 import org.justonce.payment.PaymentFact;
-import org.justonce.platform.Identifiers;
 import org.justonce.platform.LayersUnit;
 import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.SqlChange;
@@ -67,11 +65,7 @@ public record OrderHistory(@LayersUnit EntityManager entityManager) {
   }
 
   private static HistoryEntry attempt(String orderId, Arrival arrival, Instant now) {
-    return new HistoryEntry(
-            orderId, Identifiers.next(), now, HistoryEntry.Type.PAYMENT_ATTEMPT, arrival.door())
-        .withDelivery(arrival.deliveryId())
-        .withActor(arrival.actor())
-        .withNote(arrival.note());
+    return new HistoryEntry(orderId, HistoryEntry.Type.PAYMENT_ATTEMPT, arrival, now);
   }
 
   private static String reason(PaymentResult result) {
@@ -89,10 +83,8 @@ public record OrderHistory(@LayersUnit EntityManager entityManager) {
   public void resolved(Order order, Payment payment, Decision decision, Instant now) {
     HistoryEntry entry =
         new HistoryEntry(
-                order.id(), Identifiers.next(), now, HistoryEntry.Type.RESOLUTION, Door.OPERATOR)
-            .withOutcome(AttemptOutcome.of(payment.status()), payment.reason())
-            .withActor(decision.operator())
-            .withNote(decision.note());
+                order.id(), HistoryEntry.Type.RESOLUTION, Arrival.byOperator(decision), now)
+            .withOutcome(AttemptOutcome.of(payment.status()), payment.reason());
     entityManager.persist(
         payment.isReadable()
             ? entry.withFact(payment.factFor(order.id()))
@@ -130,15 +122,11 @@ public record OrderHistory(@LayersUnit EntityManager entityManager) {
   }
 
   void cancelled(String orderId, Arrival arrival, Instant now) {
-    entityManager.persist(
-        new HistoryEntry(
-                orderId, Identifiers.next(), now, HistoryEntry.Type.CANCELLED, arrival.door())
-            .withActor(arrival.actor())
-            .withNote(arrival.note()));
+    entityManager.persist(new HistoryEntry(orderId, HistoryEntry.Type.CANCELLED, arrival, now));
   }
 
   void expired(String orderId, Instant now) {
     entityManager.persist(
-        new HistoryEntry(orderId, Identifiers.next(), now, HistoryEntry.Type.EXPIRED, null));
+        new HistoryEntry(orderId, HistoryEntry.Type.EXPIRED, Arrival.byNobody(), now));
   }
 }

@@ -67,9 +67,9 @@ record OrderSettlement(
    * The case of an attempt.
    *
    * @param payment the row that has the attempt's provider and reference; null for none
-   * @param hasReversals whether a new payment's refund or dispute was reported before it
+   * @param receipt that row's receipt, if the case has needed its lock; otherwise null
    */
-  private record Verdict(PaymentCase paymentCase, Payment payment, boolean hasReversals) {}
+  private record Verdict(PaymentCase paymentCase, Payment payment, LockedReceipt receipt) {}
 
   @Inject
   OrderSettlement {}
@@ -79,19 +79,15 @@ record OrderSettlement(
     PaymentAuthorization capturedHold = holds.recordCapture(order, fact, arrival.door());
     Attempt attempt = new Attempt(order, fact, rule, arrival, capturedHold);
     PaymentCase caseIfNew = caseIfNew(attempt);
-    Verdict verdict = insertOrLookUp(attempt, caseIfNew);
-    PaymentResult result = decide(attempt, verdict);
+    PaymentResult result = decide(attempt, insertOrLookUp(attempt, caseIfNew));
     if (result instanceof PaymentResult.Applied) {
       return result;
     }
-
-    // If the reference is that of an unapplied payment, the order may be able to take it over.
-    Optional<LockedReceipt> toTakeOver = lockUnappliedPayment(attempt, caseIfNew, verdict);
-    if (toTakeOver.isPresent()) {
-      return takeOverUnapplied(attempt, toTakeOver.get(), verdict.payment().id());
-    }
     if (arrival.door().isFromProvider()) {
-      result = keepReport(attempt, caseIfNew, result);
+      result = keepProvidersMoney(attempt, result);
+      if (result instanceof Refused && caseIfNew != PaymentCase.NEW_AND_FITTING) {
+        explainDiscardedPayment(attempt, caseIfNew);
+      }
     }
     history.attempted(order.id(), fact, arrival, result, StoredInstant.now());
     return result;
@@ -104,6 +100,7 @@ record OrderSettlement(
     Door channel = attempt.arrival().door();
     return switch (verdict.paymentCase()) {
       case NEW_AND_FITTING -> apply(attempt, verdict);
+      case UNAPPLIED_AND_FITTING -> takeOver(attempt, verdict);
       case REPEATED -> alreadyPaid(order, verdict, null);
       case PAID_BY_ANOTHER_REFERENCE -> new Refused(order.stateConflict());
       case REFERENCE_USED_ELSEWHERE -> new Refused(PaymentProblem.referenceUsed());
@@ -130,28 +127,43 @@ record OrderSettlement(
       return PaymentCase.ONLY_HELD;
     }
     if (order.isWaiting() || channel == Door.OPERATOR) {
-      bookkeeper.refreshBalance(order);
+      bookkeeper.updateBalanceIfDisputed(order);
     }
     return PaymentCase.ofNew(order, attempt.fact(), attempt.rule(), channel);
   }
 
-  /** Inserts a payment that fits. The unique indexes tell whether it is new, without a lookup. */
+  /**
+   * Inserts a payment that fits. The unique indexes tell whether it is new, without a lookup. Its
+   * receipt is locked only if a refund or dispute has arrived before it.
+   */
   private Verdict insertOrLookUp(Attempt attempt, PaymentCase caseIfNew) {
     if (caseIfNew != PaymentCase.NEW_AND_FITTING) {
-      return lookUp(attempt, caseIfNew);
+      return lookUp(attempt, caseIfNew).orElse(new Verdict(caseIfNew, null, null));
     }
-    Instant now = StoredInstant.now();
-    return payments
-        .tryInsertApplied(attempt.fact(), attempt.arrival().door(), now)
-        .map(added -> new Verdict(caseIfNew, added.payment(), added.hasReversals()))
-        .orElseGet(() -> lookUp(attempt, PaymentCase.REFERENCE_USED_ELSEWHERE));
+    Optional<PaymentStore.NewPayment> inserted =
+        payments.tryInsertApplied(attempt.fact(), attempt.arrival().door(), StoredInstant.now());
+    if (inserted.isEmpty()) {
+      // If it is not found, the order has this reference from another provider.
+      return lookUp(attempt, caseIfNew)
+          .orElse(new Verdict(PaymentCase.REFERENCE_USED_ELSEWHERE, null, null));
+    }
+    Payment payment = inserted.get().payment();
+    LockedReceipt receipt = inserted.get().hasReversals() ? locks.lock(payment.id()) : null;
+    return new Verdict(caseIfNew, payment, receipt);
   }
 
-  private Verdict lookUp(Attempt attempt, PaymentCase caseIfAbsent) {
-    Payment found = payments.find(attempt.fact()).orElse(null);
-    return found == null
-        ? new Verdict(caseIfAbsent, null, false)
-        : new Verdict(PaymentCase.ofRecorded(attempt.order(), attempt.fact(), found), found, false);
+  /** The case of an attempt whose provider and reference are recorded; empty if they are not. */
+  private Optional<Verdict> lookUp(Attempt attempt, PaymentCase caseIfNew) {
+    Order order = attempt.order();
+    PaymentFact fact = attempt.fact();
+    Optional<Payment> found = payments.find(fact);
+    return found
+        .filter(any -> caseIfNew == PaymentCase.NEW_AND_FITTING)
+        .flatMap(row -> unapplied.lockForTakeOver(row, order, fact, attempt.arrival().door()))
+        .map(receipt -> new Verdict(PaymentCase.UNAPPLIED_AND_FITTING, found.get(), receipt))
+        .or(
+            () ->
+                found.map(row -> new Verdict(PaymentCase.ofRecorded(order, fact, row), row, null)));
   }
 
   /**
@@ -165,7 +177,7 @@ record OrderSettlement(
     Payment payment = verdict.payment();
     Instant now = payment.recordedAt();
     long writtenOffMinor = order.amounts().writtenOffMinor();
-    LockedReceipt reversed = verdict.hasReversals() ? locks.lock(payment.id()) : null;
+    LockedReceipt reversed = verdict.receipt();
     Receipt receipt = reversed == null ? null : reversed.current();
     List<SqlChange> changes =
         new ArrayList<>(allocations.credit(order, fact, attempt.rule(), arrival, now, receipt));
@@ -188,20 +200,11 @@ record OrderSettlement(
         orders.viewPaidBy(order, verdict.payment()), Optional.ofNullable(difference));
   }
 
-  /** Locks the unapplied payment with the attempt's reference, if the order can take it over. */
-  private Optional<LockedReceipt> lockUnappliedPayment(
-      Attempt attempt, PaymentCase caseIfNew, Verdict verdict) {
-    return caseIfNew == PaymentCase.NEW_AND_FITTING && verdict.payment() != null
-        ? unapplied.lockForTakeOver(
-            verdict.payment(), attempt.order(), attempt.fact(), attempt.arrival().door())
-        : Optional.empty();
-  }
-
-  private PaymentResult takeOverUnapplied(
-      Attempt attempt, LockedReceipt receipt, String paymentId) {
+  private PaymentResult takeOver(Attempt attempt, Verdict verdict) {
+    LockedReceipt receipt = verdict.receipt();
     Order order = attempt.order();
     Arrival arrival = attempt.arrival();
-    Payment payment = receipt.payment(paymentId);
+    Payment payment = receipt.payment(verdict.payment().id());
     payment.clearResolution();
     payment.correctAmount(attempt.fact().amountMinor());
     String reporter = Objects.requireNonNullElse(arrival.actor(), order.tenant());
@@ -212,22 +215,28 @@ record OrderSettlement(
   }
 
   /** Keeps a provider's report that was not applied. It may correct an unconfirmed payment. */
-  private PaymentResult keepReport(Attempt attempt, PaymentCase caseIfNew, PaymentResult result) {
+  private PaymentResult keepProvidersMoney(Attempt attempt, PaymentResult result) {
     Order order = attempt.order();
     PaymentFact fact = attempt.fact();
     PaymentAuthorization hold = attempt.capturedHold();
     Optional<Payment> unconfirmedOfHold =
         hold == null ? Optional.empty() : holds.findUnconfirmedPayment(order, hold);
     PaymentResult kept = unapplied.keep(fact, order, result, unconfirmedOfHold, attempt.arrival());
-    if (kept instanceof Refused && caseIfNew != PaymentCase.NEW_AND_FITTING) {
-      unapplied.replaceDiscardedReason(
-          fact, ((Refused) decide(attempt, new Verdict(caseIfNew, null, false))).refusal());
-    }
     if (unconfirmedOfHold.isPresent() && attempt.isPartialCapture()) {
       LockedReceipt receipt = locks.lock(unconfirmedOfHold.get().id());
       allocations.writeOffUncaptured(receipt, order, hold, fact.amountMinor());
     }
     return kept;
+  }
+
+  /**
+   * An unapplied payment from a discarded dead letter only says "discarded". If its provider now
+   * reports it again, it gets the reason for which the order would reject it as a new payment.
+   */
+  private void explainDiscardedPayment(Attempt attempt, PaymentCase caseIfNew) {
+    if (decide(attempt, new Verdict(caseIfNew, null, null)) instanceof Refused rejected) {
+      unapplied.replaceDiscardedReason(attempt.fact(), rejected.refusal());
+    }
   }
 
   /** Plans an operator's payment. It and any write-off count towards the approval threshold. */
@@ -239,9 +248,9 @@ record OrderSettlement(
       Supplier<PaymentResult> execution) {
     Attempt attempt = new Attempt(order, fact, rule, arrival, null);
     PaymentCase caseIfNew = caseIfNew(attempt);
-    Verdict verdict = lookUp(attempt, caseIfNew);
+    Verdict verdict = lookUp(attempt, caseIfNew).orElse(new Verdict(caseIfNew, null, null));
     if (verdict.paymentCase() == PaymentCase.NEW_AND_FITTING
-        || lockUnappliedPayment(attempt, caseIfNew, verdict).isPresent()) {
+        || verdict.paymentCase() == PaymentCase.UNAPPLIED_AND_FITTING) {
       OrderEffect effect = order.effectOf(fact.amountMinor(), rule);
       long atRiskMinor = fact.amountMinor() + effect.writeOffMinor();
       return Plan.of(order.riskOf(effect, fact.amountMinor(), atRiskMinor), execution);

@@ -98,16 +98,23 @@ public record OrderStore(
    * transaction holds the lock, the condition is checked after that transaction ends.
    */
   Optional<Order> lockPastExpiry(String orderId) {
+    return lockIf(
+        orderId,
+        """
+        o.status = org.justonce.order.OrderStatus.INVENTORY_RESERVED AND o.deadlines.expiresAt <= CURRENT_TIMESTAMP
+        AND (o.deadlines.heldUntil IS NULL OR o.deadlines.heldUntil <= CURRENT_TIMESTAMP)""");
+  }
+
+  /** As {@link #lockPastExpiry}, if the order's due date has passed and no event says so yet. */
+  Optional<Order> lockPastDue(String orderId) {
+    return lockIf(orderId, "o.deadlines.overdueAt <= CURRENT_TIMESTAMP");
+  }
+
+  private Optional<Order> lockIf(String orderId, String condition) {
     database.connect();
     return entityManager
-        .createQuery(
-            """
-            SELECT o FROM Order o WHERE o.id = :id AND o.status = :waiting
-            AND o.deadlines.expiresAt <= CURRENT_TIMESTAMP
-            AND (o.deadlines.heldUntil IS NULL OR o.deadlines.heldUntil <= CURRENT_TIMESTAMP)""",
-            Order.class)
+        .createQuery("SELECT o FROM Order o WHERE o.id = :id AND " + condition, Order.class)
         .setParameter("id", orderId)
-        .setParameter("waiting", OrderStatus.INVENTORY_RESERVED)
         .setLockMode(LockModeType.PESSIMISTIC_WRITE)
         .getResultStream()
         .findFirst();
@@ -300,18 +307,5 @@ public record OrderStore(
   boolean isDueForExpiry(Order order, Instant now) {
     return order.isPastExpiry(now)
         && order.createdAt().isAfter(new Recoveries(database).expirySuspendedUpTo());
-  }
-
-  /** As {@link #lockPastExpiry}, if the order's due date has passed and no event says so yet. */
-  Optional<Order> lockPastDue(String orderId) {
-    database.connect();
-    return entityManager
-        .createQuery(
-            "SELECT o FROM Order o WHERE o.id = :id AND o.deadlines.overdueAt <= CURRENT_TIMESTAMP",
-            Order.class)
-        .setParameter("id", orderId)
-        .setLockMode(LockModeType.PESSIMISTIC_WRITE)
-        .getResultStream()
-        .findFirst();
   }
 }

@@ -9,6 +9,8 @@ import org.justonce.payment.PaymentFact;
 enum PaymentCase {
   /** The payment is not recorded yet, and the order takes it. */
   NEW_AND_FITTING,
+  /** The payment is recorded but pays no order, and this order takes it over. */
+  UNAPPLIED_AND_FITTING,
   /** The payment is applied to this order already. */
   REPEATED,
   /** A payment with this reference is applied to this order, but has another amount or currency. */

@@ -2,7 +2,6 @@ package org.justonce.order;
 
 import jakarta.enterprise.event.Event;
 import jakarta.inject.Inject;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,9 +24,10 @@ import org.justonce.platform.Outcome;
 import org.justonce.platform.StoredInstant;
 
 /**
- * Books a receipt that a command has changed. That stores the shares of its refunds and disputes,
- * updates its orders' balances, tells their shops, and hands the receipt to the journal. Every
- * change to a receipt ends here. Transaction: the caller's.
+ * Books a receipt (a payment with its refunds and disputes) that a command has changed. That stores
+ * how much each refund or dispute takes from each order (its "share"), updates those orders'
+ * balances, tells their shops, and hands the receipt to the journal. Every change to a receipt ends
+ * here. Transaction: the caller's.
  */
 @NodeSingleton
 public record ReceiptBookkeeper(
@@ -63,41 +63,29 @@ public record ReceiptBookkeeper(
     orders.journal().recordReceipt(receipt, report.arrival());
   }
 
-  /**
-   * Stores the shares, and brings each changed reversal to the orders that have or had a share in
-   * it. A shop that was told of a share which has changed gets a "retraction" event, and then an
-   * event for the new share.
-   */
+  /** Stores the shares, and updates each order that has or had a share in a changed reversal. */
   private void updateOrders(LockedReceipt receipt, Receipt assigned, Optional<Report> report) {
+    ReversalEvents events = new ReversalEvents(this, receipt.lastBooked(), assigned, report);
     List<Reversal> changed = receipt.saveShares(assigned);
     Set<String> orderIds = new TreeSet<>();
     for (Reversal reversal : changed) {
       orderIds.addAll(reversal.bookedOnOrders().keySet());
       orderIds.addAll(assigned.sharesByOrder(reversal).keySet());
     }
-    ReversalEvents events = new ReversalEvents(orders, reversals, history);
-    Set<String> reassignedIds = new HashSet<>();
     for (String orderId : orderIds) {
       Order order = orders.lock(orderId).orElseThrow();
-      OrderBalance before = order.amounts();
+      OrderBalance balanceBefore = order.amounts();
       updateBalance(order, assigned);
-      for (Reversal reversal : changed) {
-        if (assigned.sharesByOrder(reversal).containsKey(orderId)) {
-          events.endDeferredRetraction(order, assigned, reversal, !before.equals(order.amounts()));
-        }
-        Optional<Report> itsReport = report.filter(any -> any.reversalId().equals(reversal.id()));
-        if (events.tryRetract(order, assigned, reversal, itsReport.isPresent())) {
-          reassignedIds.add(reversal.id());
-        }
-        events.announce(order, assigned, reversal, itsReport);
-      }
+      changed.forEach(reversal -> events.tellShop(order, balanceBefore, reversal));
       settleIfNothingDue(order);
     }
-    reassignedIds.forEach(id -> reversals.get(id).rememberState());
+    events.finish();
     receipt.updateStatuses().forEach(reopened -> outcomes.fire(PaymentOutcome.UNAPPLIED));
   }
 
-  /** Books the receipt, after removing any refund that only released the rest of this hold. */
+  /**
+   * Books the receipt without the "refund" by which a provider releases a hold's uncaptured rest.
+   */
   void removeReleaseRefundAndBook(LockedReceipt receipt, PaymentAuthorization hold) {
     for (Reversal reversal : receipt.current().reversals()) {
       if (holdStore.tryMatchRelease(hold, reversals.get(reversal.id()).toFact())) {
@@ -120,8 +108,8 @@ public record ReceiptBookkeeper(
     order.setAmounts(order.amounts().withReversals(receipts.ofOrder(order.id(), loaded)));
   }
 
-  /** Recomputes a disputed order's balance, because earlier releases counted less as lost. */
-  public void refreshBalance(Order order, Receipt... loaded) {
+  /** Call it before deciding on a debt, because earlier releases stored too little as lost. */
+  public void updateBalanceIfDisputed(Order order, Receipt... loaded) {
     if (order.amounts().disputedMinor() > 0 || order.amounts().lostMinor() > 0) {
       updateBalance(order, loaded);
     }

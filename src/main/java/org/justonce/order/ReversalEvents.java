@@ -1,11 +1,14 @@
 package org.justonce.order;
 
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import org.justonce.application.json.Nfc;
 import org.justonce.order.ReceiptBookkeeper.Report;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.PaymentFact;
+import org.justonce.payment.receipt.OrderBalance;
 import org.justonce.payment.receipt.Receipt;
 import org.justonce.payment.receipt.ReceiptPart;
 import org.justonce.payment.receipt.RequestedRefund;
@@ -13,96 +16,137 @@ import org.justonce.payment.receipt.Reversal;
 import org.justonce.payment.reversal.PaymentReversal;
 import org.justonce.payment.reversal.PaymentReversalFact;
 import org.justonce.payment.reversal.PaymentReversalFact.Change;
-import org.justonce.payment.reversal.PaymentReversalStore;
 import org.justonce.platform.StoredInstant;
 
-/** Tells shops of their orders' shares of refunds and disputes. Transaction: the caller's. */
-record ReversalEvents(OrderStore orders, PaymentReversalStore reversals, OrderHistory history) {
+/**
+ * Tells shops how one booking of a receipt has changed their orders' shares of refunds and
+ * disputes.
+ *
+ * <p>Shops know no event for "this refund was another order's after all". So a share that no longer
+ * holds is "retracted": the shop gets the event of a failed refund or a won dispute, with the
+ * reason {@code reassigned}. Transaction: the caller's.
+ */
+final class ReversalEvents {
 
-  /**
-   * If an order's shop was told of a share that no longer holds, sends it an event that undoes the
-   * share: a failed refund or a won dispute. Returns whether it did.
-   */
-  boolean tryRetract(Order order, Receipt receipt, Reversal reversal, boolean hasChanged) {
-    Long bookedMinor = reversal.bookedOnOrders().get(order.id());
+  private final ReceiptBookkeeper books;
+  private final Receipt before;
+  private final Receipt receipt;
+  private final Optional<Report> report;
+  private final Set<PaymentReversal> retracted = new HashSet<>();
+
+  ReversalEvents(ReceiptBookkeeper books, Receipt before, Receipt after, Optional<Report> report) {
+    this.books = books;
+    this.before = before;
+    this.receipt = after;
+    this.report = report;
+  }
+
+  /** Compares the share of which the order's shop was told with the order's share now. */
+  void tellShop(Order order, OrderBalance balanceBefore, Reversal reversal) {
+    Long toldMinor = reversal.bookedOnOrders().get(order.id());
     Long shareMinor = receipt.sharesByOrder(reversal).get(order.id());
-    if (bookedMinor == null
-        || (hasChanged
-            ? shareMinor != null
-            : bookedMinor.equals(shareMinor) || !reversal.takesMoney())) {
-      return false;
+    if (shareMinor == null) {
+      if (toldMinor != null && (reversal.takesMoney() || hasNewState(reversal))) {
+        retractOrDefer(order, reversal, toldMinor);
+      }
+    } else if (toldMinor == null) {
+      endDeferredRetraction(order, balanceBefore, reversal);
+      announce(order, reversal, shareMinor);
+    } else if (hasNewState(reversal)) {
+      announce(order, reversal, shareMinor);
+    } else if (!shareMinor.equals(toldMinor)) {
+      if (reversal.takesMoney()) {
+        retract(order, reversal, toldMinor);
+        retracted.add(stored(reversal));
+      }
+      announce(order, reversal, shareMinor);
     }
-    // Unapplied money may yet pay an unpaid order, and then the shop's event is still right.
-    if (receipt.allocationOf(order.id()).isEmpty()
-        && order.status() != OrderStatus.PAID
-        && receipt.sharesByOrder(reversal).isEmpty()) {
-      reversals.get(reversal.id()).deferRetraction(order.id(), bookedMinor);
-      return false;
-    }
-    retract(order, receipt, reversal, bookedMinor);
-    return true;
   }
 
   /**
-   * Handles a reversal that returns to an order whose shop was never told that it had left. That
-   * needs no new event, unless {@code order.paid} was sent meanwhile with totals that lack it. Then
-   * the earlier event is undone, so that the next one has a new id.
+   * Gives later events of the retracted reversals new ids, so that no shop drops them as repeats.
    */
-  void endDeferredRetraction(
-      Order order, Receipt receipt, Reversal reversal, boolean hasNewTotals) {
-    PaymentReversal stored = reversals.get(reversal.id());
-    long announcedMinor = stored.removeDeferredRetraction(order.id());
-    if (announcedMinor > 0
-        && hasNewTotals
-        && order.status() == OrderStatus.PAID
-        && reversal.takesMoney()) {
-      retract(order, receipt, reversal, announcedMinor);
-      stored.rememberState();
+  void finish() {
+    retracted.forEach(PaymentReversal::rememberState);
+  }
+
+  /** Either a report has just changed it, or 1.1.0 has, which could not tell several orders. */
+  private boolean hasNewState(Reversal reversal) {
+    return reportOf(reversal).isPresent()
+        || before.reversal(reversal.id()).filter(Reversal::isChangedByOldRelease).isPresent();
+  }
+
+  /**
+   * If a payment has left an unpaid order and pays no other, an operator may well put it back. The
+   * shop's event would then be right again, so the retraction is only noted.
+   */
+  private void retractOrDefer(Order order, Reversal reversal, long toldMinor) {
+    if (order.status() != OrderStatus.PAID
+        && receipt.allocationOf(order.id()).isEmpty()
+        && receipt.sharesByOrder(reversal).isEmpty()) {
+      stored(reversal).deferRetraction(order.id(), toldMinor);
+    } else {
+      retract(order, reversal, toldMinor);
+      retracted.add(stored(reversal));
     }
   }
 
-  private void retract(Order order, Receipt receipt, Reversal reversal, long bookedMinor) {
+  /**
+   * If such a payment is put back, its shop needs no retraction. The exception is an order that was
+   * paid meanwhile, because its {@code order.paid} has shown totals without this reversal.
+   */
+  private void endDeferredRetraction(Order order, OrderBalance balanceBefore, Reversal reversal) {
+    long toldMinor = stored(reversal).removeDeferredRetraction(order.id());
+    boolean hasSeenOtherTotals =
+        order.status() == OrderStatus.PAID && !balanceBefore.equals(order.amounts());
+    if (toldMinor > 0 && reversal.takesMoney() && hasSeenOtherTotals) {
+      retract(order, reversal, toldMinor);
+      stored(reversal).rememberState();
+    }
+  }
+
+  private void retract(Order order, Reversal reversal, long toldMinor) {
     String bookedRef =
         receipt.allocationOf(order.id()).map(ReceiptPart::bookedRef).orElse(receipt.providerRef());
     PaymentFact money =
-        new PaymentFact(receipt.provider(), bookedRef, order.id(), bookedMinor, order.currency());
+        new PaymentFact(receipt.provider(), bookedRef, order.id(), toldMinor, order.currency());
     Change undoing = reversal.isRefund() ? Change.REFUND_FAILED : Change.DISPUTE_WON;
     PaymentReversalFact.Details reason = new PaymentReversalFact.Details(null, null, "reassigned");
     PaymentReversalFact retraction =
         new PaymentReversalFact(undoing, money, reversal.reference(), null, reason);
     // A negative count keeps the event's id apart from that of a real failure or win.
-    int occurrence = -1 - reversals.get(reversal.id()).earlierChanges();
-    orders.appendReversalEvent(order, retraction, occurrence, StoredInstant.now());
+    int occurrence = -1 - stored(reversal).earlierChanges();
+    books.orders().appendReversalEvent(order, retraction, occurrence, StoredInstant.now());
   }
 
-  /** Tells an order's shop of its share, if the share or the reversal's state is new. */
-  void announce(Order order, Receipt receipt, Reversal reversal, Optional<Report> report) {
-    Long shareMinor = receipt.sharesByOrder(reversal).get(order.id());
-    if (shareMinor == null
-        || (report.isEmpty() && shareMinor.equals(reversal.bookedOnOrders().get(order.id())))) {
-      return;
-    }
-    PaymentReversal stored = reversals.get(reversal.id());
+  /** Sends the event of the order's share, and notes it in the order's history. */
+  private void announce(Order order, Reversal reversal, long shareMinor) {
     String bookedRef =
         receipt.parts().stream()
-            .filter(
-                part ->
-                    order.id().equals(part.orderId()) && reversal.shares().containsKey(part.id()))
+            .filter(part -> order.id().equals(part.orderId()) && reversal.shareOf(part) > 0)
             .findFirst()
             .orElseThrow()
             .bookedRef();
-    PaymentReversalFact whole = report.map(Report::fact).orElseGet(stored::toFact);
+    Optional<Report> cause = reportOf(reversal);
+    PaymentReversalFact whole = cause.map(Report::fact).orElseGet(stored(reversal)::toFact);
     PaymentReversalFact share =
         whole
             .withPayment(whole.payment().provider(), Nfc.normalize(bookedRef), shareMinor)
             .withRefundId(
                 receipt.requestOf(reversal).map(RequestedRefund::id).orElse(whole.refundId()));
     Instant now = StoredInstant.now();
-    orders.appendReversalEvent(order, share, stored.earlierOccurrences(), now);
-    HistoryNote note =
-        HistoryNote.of(share, report.map(Report::arrival).orElseGet(Arrival::byNobody));
-    if (report.isPresent() || !history.has(order.id(), note)) {
-      history.noted(order.id(), note, now);
+    books.orders().appendReversalEvent(order, share, stored(reversal).earlierOccurrences(), now);
+    HistoryNote note = HistoryNote.of(share, cause.map(Report::arrival).orElse(Arrival.byNobody()));
+    if (cause.isPresent() || !books.history().has(order.id(), note)) {
+      books.history().noted(order.id(), note, now);
     }
+  }
+
+  private Optional<Report> reportOf(Reversal reversal) {
+    return report.filter(any -> any.reversalId().equals(reversal.id()));
+  }
+
+  private PaymentReversal stored(Reversal reversal) {
+    return books.reversals().get(reversal.id());
   }
 }

@@ -62,6 +62,7 @@ public record UnappliedPayments(
     PaymentFact toStore =
         isOtherTenantsAccount(fact.provider(), order) ? fact.withoutOrder() : fact;
     if (!(result instanceof PaymentResult.Refused rejected)) {
+      // The order has this payment already, so the report confirms it or corrects its amount.
       unconfirmed.recordFurtherReport(fact, toStore, order, arrival);
       return result;
     }
@@ -75,17 +76,17 @@ public record UnappliedPayments(
           .orElseGet(() -> new PaymentResult.Refused(PaymentProblem.referenceUsed()));
     }
     LockedReceipt receipt = lockReceiptOf(fact);
-    Optional<Payment> sameMoney =
-        unconfirmedOfHold.filter(held -> held.currency().equals(fact.currency()));
-    if (sameMoney.isPresent()) {
-      String id = sameMoney.get().id();
-      receipt.absorb(locks.lock(id));
-      unconfirmed.correct(
-          receipt, receipt.payment(id), receipt.payment(receipt.id()), order, arrival);
-    } else {
+    Payment ofShop =
+        unconfirmedOfHold.filter(held -> held.currency().equals(fact.currency())).orElse(null);
+    if (ofShop == null) {
       bookkeeper.book(receipt, arrival);
+      return result;
     }
-    return sameMoney.flatMap(this::alreadyPaidBy).orElse(result);
+    // The shop has reported this capture under another reference, such as the checkout page's id.
+    Payment report = receipt.payment(receipt.id());
+    receipt.absorb(locks.lock(ofShop.id()));
+    unconfirmed.correct(receipt, receipt.payment(ofShop.id()), report, order, arrival);
+    return alreadyPaidBy(ofShop).orElse(result);
   }
 
   private Optional<PaymentResult> alreadyPaidBy(Payment payment) {

@@ -28,10 +28,17 @@ import org.justonce.platform.StoredInstant;
 /**
  * One row of a {@link Receipt}. A plain payment is a single row, which is applied to its order.
  *
- * <p>Only an applied row has an {@code orderId}. Any other row has a reason, and may have an {@code
- * intendedOrderId}, whose tenant owns it. A dismissed row holds no money: it was split into further
- * rows, was replaced by the row {@code settledAs}, or was never received. Whoever changes the
- * status after the insert is noted in {@code resolvedBy}: an operator, a shop or the provider.
+ * <pre>
+ * status     orderId  may become                         holds money
+ * APPLIED    set      UNAPPLIED                          yes
+ * UNAPPLIED  null     APPLIED, REFUNDED or DISMISSED     yes
+ * REFUNDED   null     UNAPPLIED, if the refund fails     yes, but it has gone back
+ * DISMISSED  null     APPLIED, if it is reported again   no
+ * </pre>
+ *
+ * <p>A row that is not applied has a reason, and may have an {@code intendedOrderId}, whose tenant
+ * owns it. A dismissed row was split into further rows, was replaced by the row {@code settledAs},
+ * or was never received. {@code resolvedBy} notes who has changed the status after the insert.
  */
 @Entity
 @Table(name = "payment")
@@ -101,8 +108,8 @@ public class Payment {
   private String intendedOrderId;
 
   /**
-   * Preserves the order that the sender named ("" for none), while {@code intendedOrderId} is
-   * instead the order from which the payment was taken. At all other times it is null.
+   * If a payment that named order A is taken from order B, it waits for B. This field then keeps A
+   * ("" if it named none), so that a repeat of its report is recognised. Otherwise it is null.
    */
   @Column(name = "named_order_id")
   private String savedNamedOrderId;
@@ -268,6 +275,11 @@ public class Payment {
     return status == Status.APPLIED && someOrderId.equals(orderId);
   }
 
+  /** Whether the row is a part of its receipt: it has an amount, and is not dismissed. */
+  public boolean holdsMoney() {
+    return isReadable() && status != Status.DISMISSED;
+  }
+
   public boolean hasAmountOf(PaymentFact fact) {
     return Long.valueOf(fact.amountMinor()).equals(amountMinor) && fact.currency().equals(currency);
   }
@@ -305,8 +317,11 @@ public class Payment {
     return isUnconfirmed() && isResolvedBy(ResolutionAction.DISMISS);
   }
 
-  /** Also true for a shop's payment from 1.1.0, which did not store whether it was confirmed. */
-  public boolean mayBeUnconfirmed() {
+  /**
+   * As {@link #isUnconfirmed}, but also true for a shop's payment of release 1.1.0, which stored no
+   * confirmations. Such a payment can be confirmed or merged, but is not corrected automatically.
+   */
+  public boolean lacksProviderReport() {
     return confirmation == null ? !door.isFromProvider() && !hasGeneratedRef() : isUnconfirmed();
   }
 
@@ -550,7 +565,7 @@ public class Payment {
   }
 
   /** The order that the payment has left; null for none. */
-  String formerOrderId() {
+  public String formerOrderId() {
     return savedNamedOrderId == null || orderId != null ? null : intendedOrderId;
   }
 

@@ -9,11 +9,16 @@ import java.util.Set;
 import org.justonce.order.ReceiptBookkeeper;
 import org.justonce.order.ReceiptLocks;
 import org.justonce.payment.Arrival;
-import org.justonce.payment.receipt.LegacyLinks;
+import org.justonce.payment.Decision;
+import org.justonce.payment.Payment;
+import org.justonce.payment.ResolutionAction;
 import org.justonce.payment.receipt.LockedReceipt;
+import org.justonce.payment.receipt.ReceiptPart;
+import org.justonce.payment.receipt.ReferenceLinks;
 import org.justonce.payment.receipt.RequestedRefund;
 import org.justonce.payment.receipt.ReversalAssignment;
 import org.justonce.platform.Database;
+import org.justonce.platform.StoredInstant;
 
 /**
  * Fills in {@code receipt_id} and {@code payment_id} where a row has only its provider's reference.
@@ -26,7 +31,7 @@ public class ReceiptLinker {
 
   /** The payment with the reference of the row b. A join instead could read all payments. */
   private static final String PAYMENT_ID =
-      "(SELECT p.id FROM payment p WHERE " + LegacyLinks.hasSameReference("p", "b") + ")";
+      "(SELECT p.id FROM payment p WHERE " + ReferenceLinks.hasSameReference("p", "b") + ")";
 
   private static final List<String> UNLINKED =
       List.of(
@@ -35,7 +40,7 @@ public class ReceiptLinker {
           // These are copies, made because their order had the reference from another provider.
           "SELECT e.settled_as FROM payment e WHERE e.settled_as IS NOT NULL AND e.provider_ref IS NOT NULL AND (SELECT s.receipt_id FROM payment s WHERE s.id = e.settled_as) IS NULL",
           // Without the sort order, PostgreSQL scans the table instead of the partial index.
-          paymentsOfRows("money_back", LegacyLinks.IS_UNLINKED) + " ORDER BY b.id",
+          paymentsOfRows("money_back", ReferenceLinks.IS_UNLINKED) + " ORDER BY b.id",
           paymentsOfRows("refund", "payment_id IS NULL AND amount_minor > 0"));
 
   private ReceiptLocks locks;
@@ -73,11 +78,28 @@ public class ReceiptLinker {
   public void link(String paymentId) {
     LockedReceipt receipt = locks.lock(paymentId);
     receipt.linkRows();
+    dismissRepeats(receipt);
     for (RequestedRefund request : receipt.current().requests()) {
       database.execute(
           "UPDATE refund SET payment_id = ? WHERE id = ?", request.partId(), request.id());
     }
     bookkeeper.book(
         receipt, ReversalAssignment.assignUnlinked(receipt.current()), Arrival.byNobody());
+  }
+
+  /**
+   * After a rollback, release 1.1.0 does not recognise the repeated report of a payment that has
+   * left its order, and stores it as further money.
+   */
+  private static void dismissRepeats(LockedReceipt receipt) {
+    Payment first = receipt.payment(receipt.id());
+    for (ReceiptPart part : receipt.current().parts()) {
+      if (first.formerOrderId() != null
+          && part.use() == ReceiptPart.Use.POSSIBLE_DUPLICATE
+          && first.isRepeatedBy(receipt.row(part.id()).factFor(part.intendedOrderId()))) {
+        Decision decision = Decision.byProvider(first.provider(), "It repeats the first report.");
+        receipt.payment(part.id()).end(ResolutionAction.DISMISS, decision, StoredInstant.now());
+      }
+    }
   }
 }

@@ -2,7 +2,6 @@ package org.justonce.order;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import java.lang.reflect.Field;
 import java.time.Instant;
@@ -10,7 +9,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.justonce.order.command.OrderDetails;
@@ -107,21 +105,15 @@ class OrderTest {
     }
   }
 
-  static Stream<Arguments> cancellations() {
-    return Stream.of(
-        arguments(OrderStatus.INVENTORY_RESERVED, true, OrderStatus.CANCELLED),
-        arguments(OrderStatus.CANCELLED, false, OrderStatus.CANCELLED));
-  }
-
   @ParameterizedTest
-  @MethodSource("cancellations")
-  void aWaitingOrderCanBeCancelledAndOnlyTheFirstTimeReleasesItsPieces(
-      OrderStatus before, boolean wasWaiting, OrderStatus after) {
+  @EnumSource(
+      value = OrderStatus.class,
+      names = {"INVENTORY_RESERVED", "CANCELLED"})
+  void aWaitingOrCancelledOrderCanBeCancelled(OrderStatus before) {
     Order order = orderIn(before);
     assertThat(order.refusalToCancel()).isEmpty();
-    assertThat(order.cancel()).isEqualTo(wasWaiting);
-    assertThat(order.status()).isEqualTo(after);
-    assertThat(order.cancel()).isFalse();
+    order.cancel();
+    assertThat(order.status()).isEqualTo(OrderStatus.CANCELLED);
   }
 
   @ParameterizedTest

@@ -123,7 +123,7 @@ public final class TestedOrders {
             store, receipts, reversalStore, history, holdStore, holds, Transactions.noOpEvent());
     Allocations allocations = new Allocations(store, payments, bookkeeper, history, holds, tenants);
     UnconfirmedPayments unconfirmed =
-        new UnconfirmedPayments(store, payments, receipts, locks, bookkeeper, history);
+        new UnconfirmedPayments(payments, receipts, locks, allocations, bookkeeper);
     UnappliedPayments unapplied =
         new UnappliedPayments(
             store, payments, receipts, locks, unconfirmed, bookkeeper, history, tenants);
@@ -133,7 +133,7 @@ public final class TestedOrders {
     paymentQueries =
         transactions.proxyOf(
             PaymentQueries.class, new PaymentQueries(payments, receipts, database));
-    references = new OrderReferenceStore(entities, database);
+    references = new OrderReferenceStore(database);
     OrderPlacement placement =
         new OrderPlacement(
             stock.inventory(),
@@ -219,8 +219,7 @@ public final class TestedOrders {
             receipts,
             locks,
             allocations,
-            new PaymentMerges(
-                store, payments, locks, allocations, unconfirmed, bookkeeper, tenants),
+            new PaymentMerges(store, payments, locks, allocations, bookkeeper, tenants),
             bookkeeper,
             resolutions,
             history);

@@ -40,6 +40,35 @@ class LegacyReceiptsTest extends MoneyFixture {
     return receipt.parts().stream().map(receipt::refundableMinor).toList();
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {150, 100})
+  void eachOrderHearsThatADividedDisputeWasWonDuringARollback(int wonMinor) {
+    List<String> orders = splitTransfer(150, 100, 50);
+    report(Change.DISPUTED, "dp", null, 150);
+    shop.clock.database.execute("UPDATE money_back SET state = 'WON', amount_minor = " + wonMinor);
+
+    link();
+
+    assertThat(orders)
+        .map(shop.services::eventTypes)
+        .containsOnly(List.of("order.placed", "order.paid", "order.disputed", "order.dispute-won"));
+  }
+
+  @Test
+  void aRepeatThatWasTakenForAFurtherPaymentDuringARollbackIsDismissed() {
+    String order = invoice(100, true);
+    tryApply(transfer("tx", "INV", 40), order, AmountRule.MUST_FIT);
+    shop.cancel(order);
+    transfer("tx", "INV", 7);
+    transfer("tx", "INV", 41);
+    shop.clock.database.execute("UPDATE payment SET amount_minor = 40 WHERE amount_minor = 41");
+    removeIds();
+
+    link();
+
+    assertThat(waitingAmounts()).containsExactlyInAnyOrder("40", "7");
+  }
+
   @Test
   void aSplitHasTheSameBalanceBeforeAndAfterItIsLinkedAndSendsNoEvent() {
     List<String> orders = splitTransfer(170, 100, 50);

@@ -1,5 +1,8 @@
 package org.justonce.accounting.journal;
 
+import static org.justonce.payment.JournalMarks.MONEY_BACK;
+import static org.justonce.payment.JournalMarks.PAYMENT;
+
 import java.sql.Date;
 import java.sql.Timestamp;
 import java.time.Instant;
@@ -14,7 +17,6 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.justonce.payment.Arrival;
-import org.justonce.payment.JournalMarks;
 import org.justonce.payment.Payment;
 import org.justonce.payment.receipt.LockedReceipt;
 import org.justonce.payment.receipt.Receipt;
@@ -64,20 +66,20 @@ public record Journal(Database database) {
   public void recordReceipt(LockedReceipt locked, Arrival arrival) {
     Receipt receipt = locked.current();
     List<String> paymentIds = locked.rows().stream().map(Payment::id).toList();
-    List<String> changedIds =
-        JournalMarks.PAYMENT.mark(
-            database, paymentIds, JournalMarks.PAYMENT.unjournaledCondition());
-    // Marking returns only rows that still exist. A refund that was a hold's release may be gone.
-    List<String> reversalIds = receipt.reversals().stream().map(Reversal::id).toList();
+    // Rows are marked as journaled, so that the catch-up job leaves them alone.
+    List<String> changedIds = PAYMENT.mark(database, paymentIds, PAYMENT.unjournaledCondition());
     List<String> sourceIds = new ArrayList<>(paymentIds);
-    sourceIds.addAll(JournalMarks.MONEY_BACK.mark(database, reversalIds, "1 = 1"));
+    // This leaves out a refund that was deleted meanwhile, because it only released a hold.
+    sourceIds.addAll(
+        MONEY_BACK.mark(
+            database, receipt.reversals().stream().map(Reversal::id).toList(), "1 = 1"));
 
     Map<Position, Long> before = balanceOf(sourceIds);
-    // What "mark as refunded" has refunded cannot grow later, unless it is marked anew.
+    // The refund behind a "mark as refunded" is fixed, unless the payment has just been marked.
     ToLongFunction<String> manualRefundCap =
         id -> changedIds.contains(id) ? Long.MAX_VALUE : manualRefundMinor(before, id);
-    List<Holding> after = ReceiptHoldings.of(database, locked, arrival).all(manualRefundCap);
-    Predicate<Holding> stillExists = each -> sourceIds.contains(each.position().sourceId());
+    List<TargetAmount> after = ReceiptTargets.of(database, locked, arrival).all(manualRefundCap);
+    Predicate<TargetAmount> stillExists = each -> sourceIds.contains(each.position().sourceId());
     record(before, after.stream().filter(stillExists).toList(), arrival);
     recordWriteOffs(receipt, before.keySet().stream().map(Position::orderId), arrival);
   }
@@ -113,8 +115,8 @@ public record Journal(Database database) {
    */
   public void recordUnlinkedReversal(String reversalId, Arrival arrival) {
     List<String> ids = List.of(reversalId);
-    if (!JournalMarks.MONEY_BACK.mark(database, ids, "payment_id IS NULL").isEmpty()) {
-      record(balanceOf(ids), new ReversalRows(database).holdingOf(reversalId, arrival), arrival);
+    if (!MONEY_BACK.mark(database, ids, "payment_id IS NULL").isEmpty()) {
+      record(balanceOf(ids), new ReversalRows(database).targetOf(reversalId, arrival), arrival);
     }
   }
 
@@ -135,21 +137,25 @@ public record Journal(Database database) {
     return balanceOf(paymentIds).keySet().stream().map(Position::orderId).filter(Objects::nonNull);
   }
 
-  /** Appends the entries that bring the journal's balance to the amounts of the holdings. */
-  private void record(Map<Position, Long> before, List<Holding> holdings, Arrival arrival) {
+  /**
+   * Appends the entries that bring the journal's balance to the targets. The first entry of a
+   * payment, refund or dispute has the time and channel of its report. All others have those of
+   * this change.
+   */
+  private void record(Map<Position, Long> before, List<TargetAmount> targets, Arrival arrival) {
     Map<Position, Long> after = new LinkedHashMap<>();
-    Map<Position, Holding> newSources = new LinkedHashMap<>();
-    for (Holding holding : holdings) {
-      Position position = holding.position();
-      after.put(position, holding.amountMinor());
+    Map<Position, TargetAmount> newSources = new LinkedHashMap<>();
+    for (TargetAmount target : targets) {
+      Position position = target.position();
+      after.put(position, target.amountMinor());
       if (before.keySet().stream().noneMatch(position::hasSourceOf)) {
-        newSources.put(position, holding);
+        newSources.put(position, target);
       }
     }
     Instant now = StoredInstant.now();
     List<SqlChange> entries = new ArrayList<>();
     for (Change change : Change.between(before, after)) {
-      Holding first = newSources.get(change.position());
+      TargetAmount first = newSources.get(change.position());
       entries.add(
           first == null || change.kind() == EntryKind.ALLOCATION
               ? entry(change, now, arrival)

@@ -12,7 +12,7 @@ import org.justonce.platform.StoredInstant;
 record ReversalRows(Database database) {
 
   /** The reversal's amount, on the order that it names; empty if it takes no money. */
-  List<Holding> holdingOf(String reversalId, Arrival arrival) {
+  List<TargetAmount> targetOf(String reversalId, Arrival arrival) {
     String sql =
         """
         SELECT b.kind AS subject, b.id AS source_id, b.currency, b.provider, b.provider_ref, b.back_ref AS reversal_ref,
@@ -24,8 +24,9 @@ record ReversalRows(Database database) {
   }
 
   /**
-   * Whether another provider has this reversal, and a live or split payment for it. Earlier
-   * releases recorded both for each provider on a shared Stripe account, whose pi_ ids are globally
+   * Whether this is only a copy, which the journal must not count. If two configured providers
+   * shared one Stripe account, earlier releases stored each refund for both. The original is that
+   * of the provider which has the payment. Stripe's payment ids begin with pi_, and are globally
    * unique.
    */
   boolean isLegacyStripeCopy(String reversalId) {
@@ -38,8 +39,8 @@ record ReversalRows(Database database) {
     return !database.readWithoutWaiting(sql, row -> true, reversalId).isEmpty();
   }
 
-  private static Holding read(ResultSet row, Arrival arrival) throws SQLException {
+  private static TargetAmount read(ResultSet row, Arrival arrival) throws SQLException {
     Instant reportedAt = StoredInstant.of(row.getTimestamp("told_at"));
-    return new Holding(Position.read(row), -row.getLong("amount_minor"), reportedAt, arrival);
+    return new TargetAmount(Position.read(row), -row.getLong("amount_minor"), reportedAt, arrival);
   }
 }

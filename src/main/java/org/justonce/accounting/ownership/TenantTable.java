@@ -9,7 +9,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.justonce.application.TenantScope;
-import org.justonce.payment.receipt.LegacyLinks;
+import org.justonce.payment.receipt.ReferenceLinks;
 import org.justonce.platform.Database;
 import org.justonce.platform.ListQuery;
 
@@ -98,7 +98,7 @@ public enum TenantTable {
           Stream.of(
               ownsOrder(
                   "COALESCE(money_back.order_id, %s)"
-                      .formatted(LegacyLinks.ofPayment(orderOfPayment("pay"), table()))),
+                      .formatted(ReferenceLinks.ofPayment(orderOfPayment("pay"), table()))),
               """
               unassigned_minor IS NOT NULL AND EXISTS (SELECT 1 FROM %s AND (money_back.unassigned_minor > 0
                 OR pay.id IN (SELECT s.payment_id FROM reversal_share s WHERE s.reversal_id = money_back.id)))"""
@@ -106,7 +106,7 @@ public enum TenantTable {
       case REFUND ->
           Stream.concat(
               Stream.of(ownsOrder(table() + ".order_id")),
-              LegacyLinks.joins("pay", table()).stream()
+              ReferenceLinks.joins("pay", table()).stream()
                   .map(
                       join ->
                           "order_id IS NULL AND EXISTS (SELECT 1 FROM payment pay, customer_order own WHERE %s AND own.id = %s AND own.tenant = ?)"
@@ -119,7 +119,7 @@ public enum TenantTable {
       case PAYMENT -> Stream.of(ownsWithoutOrder("payment"));
       // DISTINCT makes PostgreSQL start from these few payments.
       case REFUND, MONEY_BACK ->
-          LegacyLinks.joins("pay", "b").stream()
+          ReferenceLinks.joins("pay", "b").stream()
               .map(
                   join ->
                       "order_id IS NULL AND id IN (SELECT DISTINCT b.id FROM payment pay, %s b WHERE %s AND %s)"
@@ -133,7 +133,7 @@ public enum TenantTable {
     return "COALESCE(%s, %s)"
         .formatted(
             tenantOfOrder(alias + ".order_id"),
-            LegacyLinks.ofPayment(tenantOfPayment("pay"), alias));
+            ReferenceLinks.ofPayment(tenantOfPayment("pay"), alias));
   }
 
   /** Returns an SQL expression for the owner of the payment with this table alias. */

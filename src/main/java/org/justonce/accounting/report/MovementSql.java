@@ -5,7 +5,7 @@ import org.justonce.accounting.ownership.TenantTable;
 import org.justonce.application.TenantScope;
 import org.justonce.payment.Decision;
 import org.justonce.payment.Payment;
-import org.justonce.payment.receipt.LegacyLinks;
+import org.justonce.payment.receipt.ReferenceLinks;
 
 /**
  * SQL for the "movements" that the daily totals add up: payments, refunds and disputes. "Other
@@ -48,7 +48,7 @@ public final class MovementSql {
         THEN -(SELECT SUM(j.amount_minor) FROM journal_entry j WHERE j.source_id = p.id AND j.subject = 'REFUND')
         ELSE p.amount_minor - (%s) - COALESCE((SELECT SUM(b.amount_minor) FROM money_back b
           WHERE %s AND b.currency = p.currency AND b.state %s), 0) END"""
-          .formatted(reversedOfPayment(), LegacyLinks.joins("p", "b").get(1), TAKES_MONEY);
+          .formatted(reversedOfPayment(), ReferenceLinks.joins("p", "b").get(1), TAKES_MONEY);
 
   /**
    * All movements from ?1 until before ?2. The parts of the union are: ordinary payments; rebooked
@@ -173,7 +173,7 @@ public final class MovementSql {
 
   /** Returns SQL that excludes the refunds and disputes of other applications' payments. */
   public static String excludeOtherApplications(String table) {
-    return LegacyLinks.joins("x", table).stream()
+    return ReferenceLinks.joins("x", table).stream()
         .map(
             join ->
                 "NOT EXISTS (SELECT 1 FROM payment x WHERE %s AND %s)"

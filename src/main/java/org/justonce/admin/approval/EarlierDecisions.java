@@ -2,7 +2,7 @@ package org.justonce.admin.approval;
 
 import org.justonce.order.plan.MoneyAtRisk;
 import org.justonce.payment.Decision;
-import org.justonce.payment.receipt.LegacyLinks;
+import org.justonce.payment.receipt.ReferenceLinks;
 import org.justonce.platform.Database;
 import org.justonce.refund.Refund;
 
@@ -75,7 +75,7 @@ record EarlierDecisions(Database database) {
   }
 
   private long refundsOfUnapplied(String column, String value, String targetId) {
-    return LegacyLinks.joins("p", "r").stream()
+    return ReferenceLinks.joins("p", "r").stream()
         .mapToLong(join -> sum(REFUNDS_OF_UNAPPLIED.formatted(join, column), value, targetId))
         .sum();
   }

@@ -5,11 +5,11 @@ import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import jakarta.transaction.Transactional;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.justonce.application.TenantScope;
 import org.justonce.application.paging.ListCursor;
 import org.justonce.order.HistoryEntry;
@@ -66,7 +66,7 @@ public class OrderQueries {
   /** Returns the order, or empty if it does not exist or belongs to another tenant. */
   public Optional<OrderView> find(TenantScope tenant, String orderId) {
     database.connect();
-    return orders.read(tenant, orderId).map(this::view);
+    return orders.read(tenant, orderId).map(orders::view);
   }
 
   /** Returns how much of an order can still be refunded, in minor units. */
@@ -75,10 +75,6 @@ public class OrderQueries {
     return receipts.ofOrder(orderId).refundables().stream()
         .mapToLong(Refundable::refundableMinor)
         .sum();
-  }
-
-  private OrderView view(Order order) {
-    return orders.view(order);
   }
 
   /** Returns a page of orders, newest first. */
@@ -106,11 +102,13 @@ public class OrderQueries {
 
   private List<HistoryView> history(Order order, String after, int limit, boolean withNotes) {
     List<HistoryView> views =
-        HistoryView.of(
-            order, entriesAfter(HistoryEntry.class, order, after, limit), after == null, withNotes);
-    List<OrderNote> notes = entriesAfter(OrderNote.class, order, after, limit);
-    int pageSize = limit + (after == null ? 1 : 0);
-    return Stream.concat(views.stream(), notes.stream().map(note -> note.view(withNotes)))
+        new ArrayList<>(after == null ? List.of(HistoryView.placed(order)) : List.of());
+    int pageSize = limit + views.size();
+    entriesAfter(HistoryEntry.class, order, after, limit)
+        .forEach(entry -> views.add(entry.view(order, withNotes)));
+    entriesAfter(OrderNote.class, order, after, limit)
+        .forEach(note -> views.add(note.view(withNotes)));
+    return views.stream()
         .sorted(Comparator.comparing(HistoryView::entryId))
         .limit(pageSize)
         .map(TenantMask.ofCaller(database)::apply)

@@ -8,8 +8,8 @@ import org.justonce.application.TenantScope;
 import org.justonce.order.HistoryView;
 import org.justonce.payment.Payment;
 import org.justonce.payment.PaymentView;
-import org.justonce.payment.receipt.LegacyLinks;
 import org.justonce.payment.receipt.ReceiptRows;
+import org.justonce.payment.receipt.ReferenceLinks;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.ListQuery;
@@ -43,7 +43,7 @@ record TenantMask(Database database, TenantScope tenant) {
   HistoryView apply(HistoryView entry) {
     return tenant.isAll() || entry.note() == null || entry.providerRef() == null
         ? entry
-        : LegacyLinks.paymentIdOf(database, entry.provider(), entry.providerRef())
+        : ReferenceLinks.paymentIdOf(database, entry.provider(), entry.providerRef())
             .or(() -> paymentOfReversal(entry))
             .filter(id -> !otherOrdersOf(id).isEmpty())
             .map(shared -> entry.withNote(WITHHELD))

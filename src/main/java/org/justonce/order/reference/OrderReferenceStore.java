@@ -2,8 +2,6 @@ package org.justonce.order.reference;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.persistence.EntityManager;
-import jakarta.persistence.PersistenceContext;
 import java.util.Optional;
 import org.justonce.order.command.PlaceOrder;
 import org.justonce.order.id.OrderIds;
@@ -30,10 +28,7 @@ public class OrderReferenceStore {
       SELECT claimed_order_id FROM payment WHERE claimed_order_id BETWEEN ? AND ?
       ORDER BY claimed_order_id FETCH FIRST ROW ONLY""";
 
-  @PersistenceContext(unitName = "justonce")
-  private EntityManager entityManager;
-
-  @Inject private Database database;
+  private Database database;
 
   /** The installation's seed of order ids; null until it is first needed. */
   private volatile String seed;
@@ -41,8 +36,8 @@ public class OrderReferenceStore {
   /** For the container. */
   OrderReferenceStore() {}
 
-  public OrderReferenceStore(EntityManager entityManager, Database database) {
-    this.entityManager = entityManager;
+  @Inject
+  public OrderReferenceStore(Database database) {
     this.database = database;
   }
 
@@ -53,16 +48,11 @@ public class OrderReferenceStore {
    */
   public OrderReference lock(String tenant, String reference) {
     database.lock(FIRST_ORDER, tenant, reference);
-    return entityManager
-        .createQuery(
-            """
-            SELECT r FROM OrderReference r
-            WHERE r.tenant = :tenant AND r.reference = :reference ORDER BY r.attempt DESC""",
-            OrderReference.class)
-        .setParameter("tenant", tenant)
-        .setParameter("reference", reference)
-        .setMaxResults(1)
-        .getSingleResult();
+    String sql =
+        "SELECT attempt, order_id FROM order_reference WHERE tenant = ? AND reference = ? ORDER BY attempt DESC FETCH FIRST ROW ONLY";
+    return database
+        .read(sql, row -> new OrderReference(row.getInt(1), row.getString(2)), tenant, reference)
+        .get(0);
   }
 
   /**

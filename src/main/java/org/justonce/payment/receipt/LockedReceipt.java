@@ -126,9 +126,29 @@ public final class LockedReceipt {
     lastBooked = current();
   }
 
-  /** Whether the row has come from another receipt, by {@link #absorb}. */
-  public boolean hasAbsorbed(String paymentId) {
-    return absorbedIds.contains(paymentId);
+  /**
+   * Joins two rows that are the same money, and changes no order's balance.
+   *
+   * @param duplicate is dismissed; it must pay no order
+   * @param keptMinor the new amount of the row that stays; any more of the duplicate stays
+   *     unapplied
+   */
+  public void merge(Payment kept, Payment duplicate, long keptMinor, Decision decision) {
+    if (duplicate.status() == Payment.Status.REFUNDED) {
+      duplicate.reopen();
+    }
+    // If the kept row has come from another receipt, later reports still name the duplicate's
+    // reference. The duplicate then points to the kept row, so that they find the money.
+    boolean needsPointer = absorbedIds.contains(kept.id());
+    duplicate.dismissFor(needsPointer ? kept : null, decision, StoredInstant.now());
+    long excessMinor = duplicate.amountMinor() - keptMinor;
+    if (excessMinor > 0) {
+      addShare(duplicate, kept.relatedOrderId(), excessMinor, Payment.REMAINDER);
+    }
+    kept.correctAmount(keptMinor);
+    if (kept.lacksProviderReport() && !duplicate.isUnconfirmed()) {
+      kept.setConfirmation(PaymentConfirmation.MERGED);
+    }
   }
 
   /** Stores the receipt's id in those of its further rows that lack it. */

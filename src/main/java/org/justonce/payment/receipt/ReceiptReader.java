@@ -19,7 +19,9 @@ import org.justonce.platform.Database;
 import org.justonce.platform.SqlQuery;
 
 /**
- * Reads a receipt's refunds and disputes, in a fixed number of queries that wait for no lock.
+ * Reads a receipt's refunds and disputes, in a fixed number of queries that wait for no lock. The
+ * table {@code refund} has our requests, {@code pending_refund} the refunds that a provider has
+ * begun, and {@code money_back} the refunds and disputes that have moved money ("reversals").
  *
  * @param rows the receipt's payment rows, beginning with the first
  */
@@ -28,20 +30,24 @@ record ReceiptReader(Database database, List<Payment> rows) {
   private record Share(String reversalId, String partId, String orderId, long amountMinor) {}
 
   StoredReceipt read() {
-    return new StoredReceipt(rows, confirmationByHold(), reversals(), requests(), pendingRefunds());
+    return new StoredReceipt(
+        rows, currentConfirmation(), reversals(), requests(), pendingRefunds());
   }
 
-  /** An unconfirmed payment counts as held exactly while a hold of it is not captured. */
-  private PaymentConfirmation confirmationByHold() {
+  /**
+   * The first row's confirmation as of now. A shop may report a card payment that is only a hold
+   * (HELD). The row does not change when that hold is reported later, or is captured.
+   */
+  private PaymentConfirmation currentConfirmation() {
     Payment first = rows.get(0);
-    if (first.confirmation() == PaymentConfirmation.HELD
-        && AuthorizationStore.hasCapture(database, first.orderId())) {
-      return PaymentConfirmation.OPEN;
+    if (!first.isUnconfirmed()) {
+      return first.confirmation();
     }
-    return first.confirmation() == PaymentConfirmation.OPEN
-            && AuthorizationStore.isUncaptured(database, first.factFor(null))
-        ? PaymentConfirmation.HELD
-        : first.confirmation();
+    boolean isHeld =
+        first.confirmation() == PaymentConfirmation.HELD
+            ? !AuthorizationStore.hasCapture(database, first.orderId())
+            : AuthorizationStore.isUncaptured(database, first.factFor(null));
+    return isHeld ? PaymentConfirmation.HELD : PaymentConfirmation.OPEN;
   }
 
   private List<RequestedRefund> requests() {
@@ -61,7 +67,11 @@ record ReceiptReader(Database database, List<Payment> rows) {
                 row.getString("asked_by")));
   }
 
-  /** Reads the refunds that have no result yet, or whose success is booked on some receipt. */
+  /**
+   * Reads the refunds that the provider has begun. Their rows stay for good, so a join leaves out
+   * those that have failed. {@link StoredReceipt} then drops those that have succeeded on this
+   * receipt. One that a restore has left on another receipt remains, because its money is gone.
+   */
   private List<Receipt.PendingRefund> pendingRefunds() {
     return readOfRows(
         "t.back_ref, t.refund_id, t.amount_minor, COALESCE(b.state, 'PENDING') AS state",
@@ -93,13 +103,14 @@ record ReceiptReader(Database database, List<Payment> rows) {
         """
         id, state, back_ref, refund_id, named_order_id, amount_minor, currency, told_at, order_id, reason,
         unassigned_minor, CASE WHEN %s THEN 0 ELSE 1 END AS is_linked"""
-            .formatted(LegacyLinks.IS_UNLINKED);
+            .formatted(ReferenceLinks.IS_UNLINKED);
     return readOfRows(columns, "money_back t WHERE", row -> reversal(row, shares));
   }
 
   private Reversal reversal(ResultSet row, List<Share> allShares) throws SQLException {
     String id = row.getString("id");
     long amountMinor = row.getLong("amount_minor");
+    // Only a reversal that is divided among several rows has this column, and stored shares.
     boolean isDivided = row.getObject("unassigned_minor") != null;
     List<Share> shares =
         isDivided
@@ -143,7 +154,7 @@ record ReceiptReader(Database database, List<Payment> rows) {
     }
     references.forEach(
         (provider, ofProvider) -> {
-          // The same condition as in LegacyLinks.joins, which explains the COALESCE.
+          // The same condition as in ReferenceLinks.joins, which explains the COALESCE.
           sql.append(
               " UNION ALL %st.provider = ? AND t.provider_ref IN (%s) AND COALESCE(t.payment_id, '') = ''"
                   .formatted(select, placeholders(ofProvider.size())));

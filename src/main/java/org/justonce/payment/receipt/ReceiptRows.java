@@ -18,7 +18,7 @@ public record ReceiptRows(Database database) {
       Payment first = firstRowOf(row);
       rows.add(first);
       rows.addAll(where("receipt_id = ?", first.id()));
-      rows.addAll(LegacyLinks.derivedFrom(this, first));
+      rows.addAll(ReferenceLinks.derivedFrom(this, first));
       // Those queries miss a row that release 1.1.0 has linked to another row than the first.
       if (rows.stream().noneMatch(other -> other.id().equals(paymentId))) {
         rows.add(row);
@@ -35,7 +35,7 @@ public record ReceiptRows(Database database) {
   private Payment firstRowOf(Payment row) {
     List<Payment> origin =
         row.receiptId() == null
-            ? LegacyLinks.originOf(this, row)
+            ? ReferenceLinks.originOf(this, row)
             : where("id = ?", row.receiptId());
     return origin.isEmpty() ? row : firstRowOf(origin.get(0));
   }

@@ -114,14 +114,14 @@ public record ReceiptStore(
 
   /** The id of the row with the fact's provider and reference. It loads no entity. */
   public Optional<String> paymentIdOf(PaymentFact fact) {
-    return LegacyLinks.paymentIdOf(database, fact.provider(), fact.providerRef());
+    return ReferenceLinks.paymentIdOf(database, fact.provider(), fact.providerRef());
   }
 
   /** The id of a payment row of the reversal's receipt; empty if either is unknown. */
   public Optional<String> paymentOfReversal(String reversalId) {
     String sql =
         "SELECT %s FROM money_back b WHERE b.id = ?"
-            .formatted(LegacyLinks.ofPayment("pay.id", "b"));
+            .formatted(ReferenceLinks.ofPayment("pay.id", "b"));
     return Identifiers.isWellFormed(reversalId)
         ? database.readWithoutWaiting(sql, row -> row.getString(1), reversalId).stream()
             .filter(Objects::nonNull)

@@ -78,6 +78,13 @@ public record Reversal(
             || (amountMinor == other.amountMinor && takesMoney() && other.takesMoney()));
   }
 
+  /**
+   * Whether, as loaded, release 1.1.0 has changed its state after a rollback, but not its shares.
+   */
+  public boolean isChangedByOldRelease() {
+    return isDivided && !isSaved;
+  }
+
   ReportedRefund asRefund() {
     RefundStatus status = takesMoney() ? RefundStatus.DONE : RefundStatus.FAILED;
     return new ReportedRefund(reference, refundId, amountMinor, status);

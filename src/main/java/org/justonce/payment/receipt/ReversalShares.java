@@ -47,7 +47,7 @@ record ReversalShares(Database database) {
             receipt.provider(),
             shownReference,
             reversal.id()));
-    changes.add(LegacyLinks.markAsLinked(reversal.id()));
+    changes.add(ReferenceLinks.markAsLinked(reversal.id()));
     if (reversal.isDivided()) {
       changes.add(SqlChange.of("DELETE FROM reversal_share WHERE reversal_id = ?", reversal.id()));
     }

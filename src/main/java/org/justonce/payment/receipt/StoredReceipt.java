@@ -25,21 +25,21 @@ final class StoredReceipt {
   final Map<String, RequestedRefund> requests = new TreeMap<>();
   final List<PendingRefund> pendingRefunds;
 
-  /** The first row's confirmation at loading. Rows that are split from it have the same. */
+  /** The confirmation that the first row has stored. The shares of its split have the same. */
   private final PaymentConfirmation storedConfirmation;
 
-  /** Replaces that confirmation, because a hold may have been reported or captured since. */
-  private final PaymentConfirmation confirmationByHold;
+  /** What that confirmation is by now, since a hold may have been reported or captured. */
+  private final PaymentConfirmation currentConfirmation;
 
   StoredReceipt(
       List<Payment> rows,
-      PaymentConfirmation confirmationByHold,
+      PaymentConfirmation currentConfirmation,
       List<Reversal> reversals,
       List<RequestedRefund> requests,
       List<PendingRefund> pendingRefunds) {
     this.rows = new ArrayList<>(rows);
     this.storedConfirmation = rows.get(0).confirmation();
-    this.confirmationByHold = confirmationByHold;
+    this.currentConfirmation = currentConfirmation;
     this.pendingRefunds = new ArrayList<>(pendingRefunds);
     reversals.forEach(this::put);
     requests.forEach(request -> this.requests.put(request.id(), request));
@@ -57,7 +57,7 @@ final class StoredReceipt {
     Payment first = rows.get(0);
     List<ReceiptPart> parts =
         rows.stream()
-            .filter(row -> row.isReadable() && row.status() != Payment.Status.DISMISSED)
+            .filter(Payment::holdsMoney)
             .sorted(
                 Comparator.comparing((Payment row) -> !row.equals(first))
                     .thenComparing(Payment::recordedAt)
@@ -68,7 +68,7 @@ final class StoredReceipt {
                         row,
                         first,
                         row.confirmation() == storedConfirmation
-                            ? confirmationByHold
+                            ? currentConfirmation
                             : row.confirmation()))
             .toList();
     return new Receipt(

@@ -4,13 +4,13 @@ import static org.justonce.refund.booking.PaymentReversalResult.AMOUNT_MISMATCH;
 import static org.justonce.refund.booking.PaymentReversalResult.DUPLICATE_REFUND;
 import static org.justonce.refund.booking.PaymentReversalResult.RECORDED;
 import static org.justonce.refund.booking.PaymentReversalResult.UNMATCHED;
+import static org.justonce.refund.booking.PaymentReversalResult.recordedIf;
 
 import jakarta.inject.Inject;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
 import org.justonce.order.HistoryNote;
 import org.justonce.order.Order;
 import org.justonce.order.OrderHistory;
@@ -25,13 +25,11 @@ import org.justonce.payment.PaymentStore;
 import org.justonce.payment.receipt.LockedReceipt;
 import org.justonce.payment.receipt.Receipt;
 import org.justonce.payment.receipt.ReceiptPart;
-import org.justonce.payment.receipt.ReceiptPart.Use;
 import org.justonce.payment.receipt.Reversal;
 import org.justonce.payment.receipt.ReversalAssignment;
 import org.justonce.payment.reversal.PaymentReversal;
 import org.justonce.payment.reversal.PaymentReversalFact;
 import org.justonce.payment.reversal.PaymentReversalFact.Change;
-import org.justonce.payment.reversal.PaymentReversalFact.State;
 import org.justonce.payment.reversal.PaymentReversalStore;
 import org.justonce.platform.Database;
 import org.justonce.platform.NodeSingleton;
@@ -40,8 +38,15 @@ import org.justonce.refund.Refund;
 import org.justonce.refund.RefundStore;
 
 /**
- * Books the refunds and disputes that providers report. They do not change the order's status,
- * because the shop decides what happens to the goods.
+ * Books the refunds and disputes ("reversals") that providers report. They do not change the
+ * order's status, because the shop decides what happens to the goods. A report takes one of these
+ * paths:
+ *
+ * <pre>
+ *                    money has moved      pending refund, or a bank's inquiry
+ * payment is known   book                 recordPending
+ * it is not          bookWithoutPayment   recordPending
+ * </pre>
  */
 @NodeSingleton
 public record PaymentReversalService(
@@ -89,7 +94,7 @@ public record PaymentReversalService(
     if (!fact.change().isDispute()
         && !before.currency().equals(money.currency())
         && before.partsIn(money.currency()).isEmpty()) {
-      return UNMATCHED;
+      return UNMATCHED; // Only a dispute can be in another currency than its payment.
     }
     // After a database restore, a retried refund has its old id but may use another payment.
     boolean namesRefundOfOtherReceipt =
@@ -138,7 +143,7 @@ public record PaymentReversalService(
     return recordedIf(!isInquiry || relatedOrder.isPresent());
   }
 
-  /** The row also gets its part's reference, by which a node of 1.2.0 finds that part. */
+  /** Stores a pending refund with the id and the reference of the part that it takes from. */
   private static boolean addPending(
       MatchedReport report, LockedReceipt receipt, String namedPaymentId) {
     PaymentReversalFact fact = report.fact();
@@ -167,6 +172,7 @@ public record PaymentReversalService(
       recordAcrossReceipts(report, receipt, namedPaymentId, arrival);
       return UNMATCHED;
     }
+    // An operator decides whether two providers of a merged payment have reported the same one.
     if (earlier.isEmpty() && report.mayDuplicateOtherProvidersReversal(before)) {
       if (!fact.change().isDispute()) {
         reversals.deletePending(fact.payment().provider(), fact.reference());
@@ -185,20 +191,24 @@ public record PaymentReversalService(
     }
     report.request().ifPresent(refund -> refund.copyTo(receipt));
     if (changedId.isEmpty()) {
-      // The report may have given the provider's id to a refund that an operator recorded.
+      // This is a repeat, but it may have given the provider's id to a refund that an operator
+      // recorded.
       if (earlier.filter(reversal -> !reversal.reference().equals(fact.reference())).isPresent()) {
         orders.journal().recordReceipt(receipt, arrival);
       }
-      return earlier.map(reversal -> resultOf(reversal, before, before)).orElse(UNMATCHED);
+      return earlier
+          .map(reversal -> PaymentReversalResult.ofBooked(reversal, before, before))
+          .orElse(UNMATCHED);
     }
 
     Receipt after = ReversalAssignment.assignReported(receipt.current(), changedId.get(), earlier);
     bookkeeper.book(receipt, after, new Report(changedId.get(), fact, arrival));
     Reversal assigned = after.reversal(changedId.get()).orElseThrow();
+    // An unapplied payment has no order to tell, but the order that it names shows the report.
     if (after.sharesByOrder(assigned).isEmpty() && after.partsIn(assigned.currency()).size() <= 1) {
       relatedOrder.ifPresent(order -> history.noted(order.id(), HistoryNote.of(fact, arrival)));
     }
-    return resultOf(assigned, before, after);
+    return PaymentReversalResult.ofBooked(assigned, before, after);
   }
 
   /**
@@ -260,7 +270,7 @@ public record PaymentReversalService(
     if (paymentId != null && report.booked().isPresent()) {
       LockedReceipt receipt = locks.lock(paymentId);
       boolean hasRefund = receipt.current().reversal(report.booked().get().id()).isPresent();
-      if (hasRefund && receipt.row(paymentId).mayBeUnconfirmed()) {
+      if (hasRefund && receipt.row(paymentId).lacksProviderReport()) {
         book(report, receipt, paymentId, Optional.empty(), arrival);
       }
     }
@@ -289,6 +299,7 @@ public record PaymentReversalService(
             named -> !waitsForPayment && named.currency().equals(fact.payment().currency()));
     String orderId = order.map(Order::id).orElse(null);
     if (known.filter(reversal -> !reversal.isBookedOn(orderId)).isPresent()) {
+      // An earlier report has put it on another order, so an operator reviews this one.
       if (namedOrder.isEmpty() && fact.change() == Change.REFUND_FAILED) {
         failRefundOfUnconfirmed(report, arrival);
       }
@@ -313,36 +324,5 @@ public record PaymentReversalService(
         .find(fact)
         .ifPresent(saved -> orders.journal().recordUnlinkedReversal(saved.id(), arrival));
     return recordedIf(order.isPresent());
-  }
-
-  /** Says whether an operator must review a booked refund or dispute. */
-  private static PaymentReversalResult resultOf(Reversal reversal, Receipt before, Receipt after) {
-    List<ReceiptPart> parts =
-        after.parts().stream().filter(part -> reversal.shares().containsKey(part.id())).toList();
-    if (after.partsIn(reversal.currency()).isEmpty()) {
-      return recordedIf(after.onlyOrderId().isPresent());
-    }
-    if (reversal.unassignedMinor() > 0) {
-      return recordedIf(ReversalAssignment.awaitsResponse(after, reversal));
-    }
-    if (after.sharesByOrder(reversal).isEmpty()) {
-      // No order gets an event, so an operator reviews it. That is not needed if it completes the
-      // refund of an unapplied payment, or makes a payment unapplied again.
-      Predicate<ReceiptPart> isMarked = part -> part.use() == Use.MARKED_REFUNDED;
-      Predicate<ReceiptPart> waitsAgain =
-          part -> reversal.isRefund() && before.isReturned(part) && !isMarked.test(part);
-      boolean isDone = reversal.state() == State.DONE;
-      return recordedIf(
-          parts.stream().allMatch(isDone ? isMarked.or(after::isReturned) : waitsAgain));
-    }
-    // A dispute may exceed the refundable amount.
-    return reversal.isRefund()
-            && parts.stream().anyMatch(part -> after.reversedMinor(part) > part.amountMinor())
-        ? AMOUNT_MISMATCH
-        : RECORDED;
-  }
-
-  private static PaymentReversalResult recordedIf(boolean isRecorded) {
-    return isRecorded ? RECORDED : UNMATCHED;
   }
 }

@@ -21,12 +21,12 @@ import org.justonce.order.plan.MoneyAtRisk;
 import org.justonce.order.plan.Plan;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Decision;
-import org.justonce.payment.receipt.LegacyLinks;
 import org.justonce.payment.receipt.LockedReceipt;
 import org.justonce.payment.receipt.OrderReceipts;
 import org.justonce.payment.receipt.Receipt;
 import org.justonce.payment.receipt.ReceiptRows;
 import org.justonce.payment.receipt.ReceiptStore;
+import org.justonce.payment.receipt.ReferenceLinks;
 import org.justonce.payment.receipt.Refundable;
 import org.justonce.payment.receipt.Reversal;
 import org.justonce.payment.receipt.ReversalAssignment;
@@ -379,7 +379,7 @@ public class RefundOutcomeService {
 
   private String paymentIdOf(Refund refund) {
     return refund.paymentId() == null
-        ? LegacyLinks.paymentIdOf(database, refund.provider(), refund.providerRef()).orElse("")
+        ? ReferenceLinks.paymentIdOf(database, refund.provider(), refund.providerRef()).orElse("")
         : refund.paymentId();
   }
 }

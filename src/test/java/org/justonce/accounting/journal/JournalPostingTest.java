@@ -6,6 +6,9 @@ import static org.justonce.payment.reversal.PaymentReversalFact.Change.DISPUTED;
 import static org.justonce.payment.reversal.PaymentReversalFact.Change.DISPUTE_WON;
 import static org.justonce.payment.reversal.PaymentReversalFact.Change.REFUNDED;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -143,6 +146,28 @@ class JournalPostingTest extends JournalFixture {
     assertThat(journal(1))
         .containsExactly(
             "ALLOCATION -70 waiting", "ALLOCATION 70 waiting order", "REVERSAL 80 tx dp-1 order");
+  }
+
+  @Test
+  void theMigrationReversesOnlyAReleaseThatWasDeletedDuringARollback() throws IOException {
+    report(REFUNDED, "release", null, 40);
+    report(REFUNDED, "refund", null, 5);
+    shop.runWithoutJournal(
+        () -> shop.clock.database.execute("DELETE FROM money_back WHERE back_ref = 'release'"));
+    shop.clock.database.execute(
+        """
+        INSERT INTO payment_authorization (id, provider, provider_ref, payment_ref, release_ref, status, amount_minor,
+          currency, order_id, failed_captures, key_number, announced, recorded_at)
+        VALUES ('h', 'bank', 'tx', 'tx', 'release', 'RELEASED', 40, 'EUR', '', 0, 0, 0, CURRENT_TIMESTAMP)""");
+    String migration =
+        Files.readString(Path.of("sql/migration/V76__releases_deleted_after_a_rollback.sql"));
+
+    shop.clock.database.execute(migration.replace(";", ""));
+    shop.clock.database.execute(migration.replace(";", ""));
+
+    assertThat(journal(0))
+        .containsExactlyInAnyOrder(
+            "REFUND -40 tx release", "REFUND -5 tx refund", "REVERSAL 40 tx release");
   }
 
   @Test

@@ -19,7 +19,7 @@ import org.justonce.platform.SqlChange;
  * other's reference in {@code shared_ref}. A copy that replaces the other is named in the other's
  * {@code settled_as}.
  */
-public final class LegacyLinks {
+public final class ReferenceLinks {
 
   /** A fingerprint of a {@code money_back} row, which linking stores in {@code linked_as}. */
   private static final String LINKED_AS =
@@ -28,7 +28,7 @@ public final class LegacyLinks {
   /** Selects the rows that have changed since their last linking. It matches a partial index. */
   public static final String IS_UNLINKED = "NULLIF(" + LINKED_AS + ", linked_as) IS NOT NULL";
 
-  private LegacyLinks() {}
+  private ReferenceLinks() {}
 
   static SqlChange markAsLinked(String id) {
     return SqlChange.of("UPDATE money_back SET linked_as = " + LINKED_AS + " WHERE id = ?", id);

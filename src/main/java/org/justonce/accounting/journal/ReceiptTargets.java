@@ -25,7 +25,7 @@ import org.justonce.platform.Identifiers;
  * @param orders the orders that these rows pay or were meant for, by id
  * @param arrival the cause of the change that is being recorded
  */
-record ReceiptHoldings(
+record ReceiptTargets(
     Receipt receipt,
     Map<String, Payment> payments,
     Map<String, OrderLabel> orders,
@@ -35,7 +35,7 @@ record ReceiptHoldings(
   /** What a journal entry shows of its order. */
   record OrderLabel(String id, String tenant, String reference) {}
 
-  static ReceiptHoldings of(Database database, LockedReceipt receipt, Arrival arrival) {
+  static ReceiptTargets of(Database database, LockedReceipt receipt, Arrival arrival) {
     List<String> orderIds =
         receipt.rows().stream()
             .map(Payment::relatedOrderId)
@@ -50,7 +50,7 @@ record ReceiptHoldings(
                     .formatted(Journal.placeholders(orderIds.size())),
                 row -> new OrderLabel(row.getString(1), row.getString(2), row.getString(3)),
                 orderIds.toArray());
-    return new ReceiptHoldings(
+    return new ReceiptTargets(
         receipt.current(),
         receipt.rows().stream().collect(Collectors.toMap(Payment::id, Function.identity())),
         orders.stream().collect(Collectors.toMap(OrderLabel::id, Function.identity())),
@@ -58,30 +58,25 @@ record ReceiptHoldings(
         arrival);
   }
 
-  /**
-   * Returns the holdings of the receipt's payments, refunds and disputes.
-   *
-   * @param manualRefundCap returns the cap for {@link #ofManualRefund} by payment id: the amount
-   *     that is journaled already, or {@code Long.MAX_VALUE} if the payment has changed since
-   */
-  List<Holding> all(ToLongFunction<String> manualRefundCap) {
-    List<Holding> holdings = new ArrayList<>();
+  /** Returns the targets of all payments, refunds and disputes; see {@link #ofManualRefund}. */
+  List<TargetAmount> all(ToLongFunction<String> manualRefundCap) {
+    List<TargetAmount> targets = new ArrayList<>();
     for (ReceiptPart part : receipt.parts()) {
       if (isOurs(part)) {
-        holdings.add(ofPayment(part));
+        targets.add(ofPayment(part));
         if (part.use() == ReceiptPart.Use.MARKED_REFUNDED) {
-          holdings.add(ofManualRefund(part, manualRefundCap.applyAsLong(part.id())));
+          targets.add(ofManualRefund(part, manualRefundCap.applyAsLong(part.id())));
         }
       }
     }
     boolean isOurReceipt = receipt.part(receipt.id()).map(this::isOurs).orElse(true);
     for (Reversal reversal : receipt.reversals()) {
       if (isOurReceipt && reversal.takesMoney() && !isCountedAtOtherProvider(reversal)) {
-        receipt.parts().forEach(part -> holdings.add(ofShare(reversal, part)));
-        holdings.add(ofUnassigned(reversal));
+        receipt.parts().forEach(part -> targets.add(ofShare(reversal, part)));
+        targets.add(ofUnassigned(reversal));
       }
     }
-    return holdings.stream().filter(holding -> holding.amountMinor() != 0).toList();
+    return targets.stream().filter(target -> target.amountMinor() != 0).toList();
   }
 
   private boolean isCountedAtOtherProvider(Reversal reversal) {
@@ -92,11 +87,11 @@ record ReceiptHoldings(
     return !payments.get(part.id()).isOfOtherApplication();
   }
 
-  private Holding ofPayment(ReceiptPart part) {
+  private TargetAmount ofPayment(ReceiptPart part) {
     Payment row = payments.get(part.id());
     // A row that a split has made counts as having arrived by the channel of the original.
     Door channel = payments.getOrDefault(row.splitFrom(), row).door();
-    return new Holding(
+    return new TargetAmount(
         positionOf(part, EntryKind.PAYMENT, part.id(), null),
         part.amountMinor(),
         row.recordedAt(),
@@ -104,40 +99,42 @@ record ReceiptHoldings(
   }
 
   /**
-   * The refund that an operator has made outside this service, and noted by "mark as refunded". It
-   * is what was left of the part at that time. A refund that the provider reports later is this
-   * same refund, so it replaces the note, whatever its result. A later dispute takes further money.
+   * The refund that an operator has made elsewhere, and noted by "mark as refunded". It is what was
+   * left of the part then: 70, if 30 of 100 were disputed. A refund that the provider reports later
+   * is this same refund, and so is deducted too.
+   *
+   * @param capMinor keeps the refund at 70 if that dispute is won later
    */
-  private Holding ofManualRefund(ReceiptPart part, long capMinor) {
+  private TargetAmount ofManualRefund(ReceiptPart part, long capMinor) {
     Payment row = payments.get(part.id());
     long refundMinor = part.amountMinor();
-    long limitMinor = Long.MAX_VALUE;
+    boolean hasMoneyReturned = false;
     for (Reversal reversal : receipt.reversals()) {
-      boolean isLater = reversal.reportedAt().isAfter(row.resolvedAt());
-      if (isLater ? reversal.isRefund() : reversal.takesMoney()) {
+      if (reversal.reportedAt().isAfter(row.resolvedAt())) {
+        refundMinor -= reversal.isRefund() ? reversal.shareOf(part) : 0;
+      } else if (reversal.takesMoney()) {
         refundMinor -= reversal.shareOf(part);
-      } else if (!isLater && reversal.shareOf(part) > 0) {
-        // An earlier reversal has since been undone, but the operator did not send its amount.
-        limitMinor = capMinor;
+      } else {
+        hasMoneyReturned |= reversal.shareOf(part) > 0;
       }
     }
-    return new Holding(
+    return new TargetAmount(
         positionOf(part, EntryKind.REFUND, part.id(), null),
-        -Math.max(0, Math.min(refundMinor, limitMinor)),
+        -Math.max(0, hasMoneyReturned ? Math.min(refundMinor, capMinor) : refundMinor),
         row.resolvedAt(),
         Arrival.byOperator(row.resolvedBy()));
   }
 
-  private Holding ofShare(Reversal reversal, ReceiptPart part) {
-    return new Holding(
+  private TargetAmount ofShare(Reversal reversal, ReceiptPart part) {
+    return new TargetAmount(
         positionOf(part, subjectOf(reversal), reversal.id(), reversal.reference()),
         -reversal.shareOf(part),
         reversal.reportedAt(),
         originOf(reversal));
   }
 
-  private Holding ofUnassigned(Reversal reversal) {
-    return new Holding(
+  private TargetAmount ofUnassigned(Reversal reversal) {
+    return new TargetAmount(
         new Position(
             subjectOf(reversal),
             reversal.id(),
@@ -184,7 +181,10 @@ record ReceiptHoldings(
     return order == null ? row.tenant() : order.tenant();
   }
 
-  /** A requested refund was decided by its requester, however its result arrives. */
+  /**
+   * Who is named in the reversal's first entry: the shop or operator who requested it, however its
+   * result arrives. An operator who only corrects the receipt has not caused it.
+   */
   private Arrival originOf(Reversal reversal) {
     return receipt
         .requestOf(reversal)

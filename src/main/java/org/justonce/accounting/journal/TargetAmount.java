@@ -10,4 +10,4 @@ import org.justonce.payment.Arrival;
  * @param since when the payment, refund or dispute was reported, which dates its first entry
  * @param origin the channel and operator that its first entry names
  */
-record Holding(Position position, long amountMinor, Instant since, Arrival origin) {}
+record TargetAmount(Position position, long amountMinor, Instant since, Arrival origin) {}
