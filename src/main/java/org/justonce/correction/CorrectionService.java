@@ -137,10 +137,9 @@ public record CorrectionService(
   private static Optional<Refusal> refusalToLeaveOrder(Receipt receipt, Payment payment) {
     String detail = "Only a captured payment that is applied to an order can be moved.";
     // The row still says HELD after a capture, so the receipt has the last word.
-    boolean isOnlyHeld =
-        payment.confirmation() == PaymentConfirmation.HELD
-            && receipt.parts().get(0).confirmation() == PaymentConfirmation.HELD;
-    return payment.orderId() == null || isOnlyHeld
+    return payment.orderId() == null
+            || (payment.confirmation() == PaymentConfirmation.HELD
+                && receipt.parts().get(0).confirmation() == PaymentConfirmation.HELD)
         ? Optional.of(PaymentProblem.conflict(detail))
         : receipt.refusalToUse(payment.id());
   }

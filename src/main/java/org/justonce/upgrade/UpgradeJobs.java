@@ -41,7 +41,9 @@ public record UpgradeJobs(JournalCatchUp catchUp, JournalPosting posting, Journa
       List<String> ids = catchUp.find(table, null, BATCH_SIZE);
       while (!ids.isEmpty()) {
         if (table == JournalMarks.PAYMENT) {
-          run.forEach(catchUp.recordPlainPayments(ids), catchUp::recordPayment);
+          List<String> otherIds = catchUp.recordPlainPayments(ids);
+          run.hasSucceeded |= otherIds.size() < ids.size();
+          run.forEach(otherIds, catchUp::recordPayment);
         } else {
           run.forEach(ids, catchUp::recordReversal);
         }

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Payment;
@@ -75,10 +74,7 @@ public record Journal(Database database) {
             database, receipt.reversals().stream().map(Reversal::id).toList(), "1 = 1"));
 
     Map<Position, Long> before = balanceOf(sourceIds);
-    // The refund behind a "mark as refunded" is fixed, unless the payment has just been marked.
-    ToLongFunction<String> manualRefundCap =
-        id -> changedIds.contains(id) ? Long.MAX_VALUE : manualRefundMinor(before, id);
-    List<TargetAmount> after = ReceiptTargets.of(database, locked, arrival).all(manualRefundCap);
+    List<TargetAmount> after = ReceiptTargets.of(database, locked, arrival).all(before, changedIds);
     Predicate<TargetAmount> stillExists = each -> sourceIds.contains(each.position().sourceId());
     record(before, after.stream().filter(stillExists).toList(), arrival);
     recordWriteOffs(receipt, before.keySet().stream().map(Position::orderId), arrival);
@@ -98,15 +94,6 @@ public record Journal(Database database) {
       Instant at = payment.map(ReceiptPart::appliedAt).orElseGet(StoredInstant::now);
       append(List.of(entry(writeOff.change(), at, arrival)));
     }
-  }
-
-  /** The amount that the journal has refunded because the payment is marked as refunded. */
-  private static long manualRefundMinor(Map<Position, Long> balance, String paymentId) {
-    return balance.entrySet().stream()
-        .filter(each -> each.getKey().subject() == EntryKind.REFUND)
-        .filter(each -> each.getKey().sourceId().equals(paymentId))
-        .mapToLong(each -> -each.getValue())
-        .sum();
   }
 
   /**

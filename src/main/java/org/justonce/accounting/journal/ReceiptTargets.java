@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.justonce.accounting.ownership.TenantTable;
 import org.justonce.payment.Arrival;
@@ -58,14 +57,14 @@ record ReceiptTargets(
         arrival);
   }
 
-  /** Returns the targets of all payments, refunds and disputes; see {@link #ofManualRefund}. */
-  List<TargetAmount> all(ToLongFunction<String> manualRefundCap) {
+  /** Returns all targets, given the journal's balance and the payments changed since then. */
+  List<TargetAmount> all(Map<Position, Long> journal, List<String> changedIds) {
     List<TargetAmount> targets = new ArrayList<>();
     for (ReceiptPart part : receipt.parts()) {
       if (isOurs(part)) {
         targets.add(ofPayment(part));
         if (part.use() == ReceiptPart.Use.MARKED_REFUNDED) {
-          targets.add(ofManualRefund(part, manualRefundCap.applyAsLong(part.id())));
+          targets.add(ofManualRefund(part, journal, changedIds.contains(part.id())));
         }
       }
     }
@@ -101,28 +100,41 @@ record ReceiptTargets(
   /**
    * The refund that an operator has made elsewhere, and noted by "mark as refunded". It is what was
    * left of the part then: 70, if 30 of 100 were disputed. A refund that the provider reports later
-   * is this same refund, and so is deducted too.
-   *
-   * @param capMinor keeps the refund at 70 if that dispute is won later
+   * is this same refund, and so is deducted too, whatever its result. If that dispute is won, only
+   * the journal still knows that 70 were sent, so the amount is capped by the journal's.
    */
-  private TargetAmount ofManualRefund(ReceiptPart part, long capMinor) {
+  private TargetAmount ofManualRefund(
+      ReceiptPart part, Map<Position, Long> journal, boolean isNewlyMarked) {
     Payment row = payments.get(part.id());
     long refundMinor = part.amountMinor();
-    boolean hasMoneyReturned = false;
+    long capMinor = refundedMinor(journal, part, part.id());
+    boolean isCapped = false;
     for (Reversal reversal : receipt.reversals()) {
-      if (reversal.reportedAt().isAfter(row.resolvedAt())) {
-        refundMinor -= reversal.isRefund() ? reversal.shareOf(part) : 0;
-      } else if (reversal.takesMoney()) {
-        refundMinor -= reversal.shareOf(part);
-      } else {
-        hasMoneyReturned |= reversal.shareOf(part) > 0;
+      long shareMinor = reversal.shareOf(part);
+      if (!reversal.reportedAt().isAfter(row.resolvedAt())) {
+        refundMinor -= reversal.takesMoney() ? shareMinor : 0;
+        isCapped |= !isNewlyMarked && !reversal.takesMoney() && shareMinor > 0;
+      } else if (reversal.isRefund()) {
+        refundMinor -= shareMinor;
+        capMinor -=
+            reversal.takesMoney() ? shareMinor - refundedMinor(journal, part, reversal.id()) : 0;
       }
     }
     return new TargetAmount(
         positionOf(part, EntryKind.REFUND, part.id(), null),
-        -Math.max(0, hasMoneyReturned ? Math.min(refundMinor, capMinor) : refundMinor),
+        -Math.max(0, isCapped ? Math.min(refundMinor, capMinor) : refundMinor),
         row.resolvedAt(),
         Arrival.byOperator(row.resolvedBy()));
+  }
+
+  /** What the journal has refunded of the part, under the id of a refund or of the marked row. */
+  private static long refundedMinor(
+      Map<Position, Long> journal, ReceiptPart part, String sourceId) {
+    return journal.keySet().stream()
+        .filter(each -> each.subject() == EntryKind.REFUND && each.sourceId().equals(sourceId))
+        .filter(each -> part.id().equals(each.paymentId()))
+        .mapToLong(each -> -journal.get(each))
+        .sum();
   }
 
   private TargetAmount ofShare(Reversal reversal, ReceiptPart part) {

@@ -23,7 +23,8 @@ import org.justonce.platform.ListQuery;
  *
  * <p>A refund or dispute can be divided among several payments of a receipt. Its column {@code
  * unassigned_minor} is then not null, and {@code reversal_share} has the shares. It belongs to each
- * tenant that has a share or, while some of it is unassigned, a payment in that receipt.
+ * tenant that has a share or, while some of it is unassigned, a payment in that receipt. The owner
+ * of the receipt's first row sees it in any case.
  */
 public enum TenantTable {
   CUSTOMER_ORDER,

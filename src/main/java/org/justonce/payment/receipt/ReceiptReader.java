@@ -29,16 +29,11 @@ record ReceiptReader(Database database, List<Payment> rows) {
 
   private record Share(String reversalId, String partId, String orderId, long amountMinor) {}
 
-  StoredReceipt read() {
-    return new StoredReceipt(
-        rows, currentConfirmation(), reversals(), requests(), pendingRefunds());
-  }
-
   /**
    * The first row's confirmation as of now. A shop may report a card payment that is only a hold
    * (HELD). The row does not change when that hold is reported later, or is captured.
    */
-  private PaymentConfirmation currentConfirmation() {
+  PaymentConfirmation currentConfirmation() {
     Payment first = rows.get(0);
     if (!first.isUnconfirmed()) {
       return first.confirmation();
@@ -50,7 +45,7 @@ record ReceiptReader(Database database, List<Payment> rows) {
     return isHeld ? PaymentConfirmation.HELD : PaymentConfirmation.OPEN;
   }
 
-  private List<RequestedRefund> requests() {
+  List<RequestedRefund> requests() {
     return readOfRows(
         "id, amount_minor, asked_at, status, first_tried_at, back_ref, asked_by",
         "refund t WHERE",
@@ -72,7 +67,7 @@ record ReceiptReader(Database database, List<Payment> rows) {
    * those that have failed. {@link StoredReceipt} then drops those that have succeeded on this
    * receipt. One that a restore has left on another receipt remains, because its money is gone.
    */
-  private List<Receipt.PendingRefund> pendingRefunds() {
+  List<Receipt.PendingRefund> pendingRefunds() {
     return readOfRows(
         "t.back_ref, t.refund_id, t.amount_minor, COALESCE(b.state, 'PENDING') AS state",
         """

@@ -39,7 +39,8 @@ public record ReceiptStore(
   /** Loads the receipt of a payment, which must exist. */
   public Receipt read(String paymentId) {
     payments.flush();
-    return new ReceiptReader(database, new ReceiptRows(database).of(paymentId)).read().toReceipt();
+    List<Payment> rows = new ReceiptRows(database).of(paymentId);
+    return new StoredReceipt(new ReceiptReader(database, rows)).toReceipt();
   }
 
   /** Finds the lock targets in one query; empty for an unknown payment. */
@@ -71,7 +72,7 @@ public record ReceiptStore(
       // A concurrent merge has moved the payment to another receipt, or 1.1.0 has left it unlinked.
       return lock(new LockTargets(targets.paymentId(), current.get(0).id(), targets.orderIds()));
     }
-    StoredReceipt stored = new ReceiptReader(database, current).read();
+    StoredReceipt stored = new StoredReceipt(new ReceiptReader(database, current));
     LockedReceipt receipt = new LockedReceipt(this, stored);
     // A report that has not seen this payment yet can change an unlinked reversal without the
     // receipt's lock. So those rows are locked, and read again.

@@ -31,18 +31,13 @@ final class StoredReceipt {
   /** What that confirmation is by now, since a hold may have been reported or captured. */
   private final PaymentConfirmation currentConfirmation;
 
-  StoredReceipt(
-      List<Payment> rows,
-      PaymentConfirmation currentConfirmation,
-      List<Reversal> reversals,
-      List<RequestedRefund> requests,
-      List<PendingRefund> pendingRefunds) {
-    this.rows = new ArrayList<>(rows);
-    this.storedConfirmation = rows.get(0).confirmation();
-    this.currentConfirmation = currentConfirmation;
-    this.pendingRefunds = new ArrayList<>(pendingRefunds);
-    reversals.forEach(this::put);
-    requests.forEach(request -> this.requests.put(request.id(), request));
+  StoredReceipt(ReceiptReader reader) {
+    rows = new ArrayList<>(reader.rows());
+    storedConfirmation = rows.get(0).confirmation();
+    currentConfirmation = reader.currentConfirmation();
+    reader.reversals().forEach(this::put);
+    reader.requests().forEach(request -> requests.put(request.id(), request));
+    pendingRefunds = new ArrayList<>(reader.pendingRefunds());
   }
 
   void put(Reversal reversal) {

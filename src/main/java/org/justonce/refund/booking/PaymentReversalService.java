@@ -257,13 +257,15 @@ public record PaymentReversalService(
     if (report.fact().change() == Change.REFUNDED) {
       named.addPendingRefund(report.fact(), namedPaymentId);
     } else if (receipt.unallocatedMinor() > 0 || receipt.allocationOf(orderId).isPresent()) {
+      // The named payment waits, or pays the refund's order, so the two may be the same money.
       failRefundOfUnconfirmed(report, arrival);
     }
   }
 
   /**
-   * An unconfirmed payment's reference may be wrong, so the failure of its refund may name another
-   * payment.
+   * A shop may have reported a payment under a wrong reference. The failure of its refund then
+   * names the real one, and is booked on the shop's payment. An operator still reviews the
+   * mismatch.
    */
   private void failRefundOfUnconfirmed(MatchedReport report, Arrival arrival) {
     String paymentId = report.request().map(Refund::paymentId).orElse(null);

@@ -194,6 +194,25 @@ class JournalEntriesTest extends JournalFixture {
     assertThat(journal(2)).containsExactly("REVERSAL 30 tx dp-1");
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aMarkedRefundCountsOnceWhetherItIsReportedBeforeOrAfterADisputeIsWon(boolean isWonFirst) {
+    transfer("tx", "INV", 100);
+    report(DISPUTED, "dp-1", null, 30);
+    nextDay();
+    close("tx", ResolutionAction.REFUND);
+    nextDay();
+    if (isWonFirst) {
+      report(DISPUTE_WON, "dp-1", null, 30);
+    }
+    report(REFUNDED, "re-1", null, 40);
+    report(REFUNDED, "re-2", null, 30);
+    report(DISPUTE_WON, "dp-1", null, 30);
+
+    String refunded = "SELECT SUM(amount_minor) FROM journal_entry WHERE subject = 'REFUND'";
+    assertThat(shop.services.queryStrings(refunded)).containsExactly("-70");
+  }
+
   @Test
   void aProvidersExcessOverAClaimIsReceivedByItsChannel() {
     String order = invoice(700);

@@ -208,6 +208,21 @@ class JournalPostingTest extends JournalFixture {
   }
 
   @Test
+  void thePostingWaitsOneRunForARowThatFailsBesidePlainPayments() {
+    transfer("broken", "INV", 70);
+    transfer("tx", invoice(100), 100);
+    shop.upgradeFromReleaseWithoutJournal();
+    shop.clock.database.execute(
+        "UPDATE payment SET claim = 'UNKNOWN' WHERE provider_ref = 'broken'");
+
+    assertThatThrownBy(shop.services.upgradeJobs::completeJournal)
+        .hasStackTraceContaining("UNKNOWN");
+
+    assertThat(shop.services.queryStrings("SELECT is_backfilled FROM journal_head"))
+        .containsExactly("0");
+  }
+
+  @Test
   void aRowThatCannotBeRecordedDelaysOnlyItself() {
     transfer("broken", "INV", 70);
     transfer("tx", "INV", 100);
