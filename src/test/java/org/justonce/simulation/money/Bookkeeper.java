@@ -15,6 +15,7 @@ import org.justonce.order.OrderView;
 import org.justonce.payment.AmountRule;
 import org.justonce.payment.Payment;
 import org.justonce.payment.PaymentView;
+import org.justonce.payment.receipt.Reversal;
 import org.justonce.simulation.money.Dimensions.Mistake;
 import org.justonce.simulation.money.Truth.Purpose;
 import org.justonce.simulation.money.Truth.ReversalState;
@@ -179,10 +180,20 @@ final class Bookkeeper {
           .forEach(
               (order, amount) -> {
                 if (payment.leftMinor(order) == 0) {
-                  payment.detach(order, amount);
+                  payment.detach(order, amount, reversalsOnNoOrder(payment));
                 }
               });
     }
+  }
+
+  /** If a share went back in several refunds, the books say which of them was of which part. */
+  private List<String> reversalsOnNoOrder(TruePayment payment) {
+    return books.partsOf(payment).stream()
+        .limit(1)
+        .flatMap(part -> books.receiptOf(part).reversals().stream())
+        .filter(reversal -> reversal.bookedOnOrders().isEmpty())
+        .map(Reversal::reference)
+        .toList();
   }
 
   /** The amounts of the payment that each order should have, and does not have in the books. */

@@ -1,6 +1,7 @@
 package org.justonce.simulation.money;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -124,9 +125,16 @@ final class Truth {
      * as they exceed the rest of the share.
      */
     void detach(Purpose order, long amountMinor) {
+      detach(order, amountMinor, List.of());
+    }
+
+    /** If not all reversals go along, those with these references go first. */
+    void detach(Purpose order, long amountMinor, List<String> firstRefs) {
       moveToNoOrder(shares, order, amountMinor);
       long excessMinor = takenMinor(order) - shareMinor(order);
-      for (TrueReversal reversal : reversalsInEffect()) {
+      Comparator<TrueReversal> namedFirst =
+          Comparator.comparing(each -> !firstRefs.contains(each.ref));
+      for (TrueReversal reversal : reversalsInEffect().stream().sorted(namedFirst).toList()) {
         excessMinor -= moveToNoOrder(reversal.shares, order, Math.max(0, excessMinor));
       }
     }
