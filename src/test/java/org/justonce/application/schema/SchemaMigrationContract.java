@@ -189,7 +189,7 @@ abstract class SchemaMigrationContract {
     SchemaMigration.migrate(dataSource, false);
     try (EntityManagerFactory unit = TestDatabase.persistenceUnit(dataSource);
         EntityManager entityManager = unit.createEntityManager()) {
-      assertThat(entityManager.getMetamodel().getEntities()).hasSize(23);
+      assertThat(entityManager.getMetamodel().getEntities()).hasSize(22);
       assertThatCode(() -> SchemaMigration.checkEntities(entityManager)).doesNotThrowAnyException();
     }
   }
