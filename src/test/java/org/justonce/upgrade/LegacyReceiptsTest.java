@@ -3,7 +3,11 @@ package org.justonce.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,6 +19,7 @@ import org.justonce.payment.Arrival;
 import org.justonce.payment.PaymentFact;
 import org.justonce.payment.receipt.Receipt;
 import org.justonce.payment.reversal.PaymentReversalFact.Change;
+import org.justonce.platform.Rivals;
 
 /** Tests rows as release 1.1.0 writes them: linked by reference only, and without lost amounts. */
 class LegacyReceiptsTest extends MoneyFixture {
@@ -23,6 +28,7 @@ class LegacyReceiptsTest extends MoneyFixture {
     Stream.of(
             "UPDATE payment SET receipt_id = NULL, claim = NULL",
             "UPDATE refund SET payment_id = NULL",
+            "DELETE FROM reversal_share",
             "UPDATE money_back SET payment_id = NULL, linked_as = NULL, unassigned_minor = NULL, named_order_id = NULL",
             "UPDATE customer_order SET lost_minor = 0")
         .forEach(shop.clock.database::execute);
@@ -83,6 +89,23 @@ class LegacyReceiptsTest extends MoneyFixture {
     link();
     assertThat(refundableAmounts()).containsExactly(70L, 40L, 15L);
     assertThat(orders).flatMap(shop.services::eventTypes).isEmpty();
+  }
+
+  @RepeatedTest(3)
+  void refundsOfTheSharesDoNotDeadlockWithTheLinking() {
+    List<String> orders = splitTransfer(300, 100, 100, 100);
+    report(Change.DISPUTE_LOST, "dp", null, 300);
+    removeIds();
+    String share = paymentId("tx#share-2");
+    Queue<Runnable> work = new ConcurrentLinkedQueue<>();
+    work.add(() -> shop.services.linker.link(share));
+    orders.forEach(order -> work.add(() -> assertThat(tryRefund(order, 1)).isFalse()));
+
+    try (Rivals threads = new Rivals()) {
+      threads.race(work.size(), Executors.callable(() -> work.remove().run()));
+    }
+
+    assertThat(shop.services.linker.findUnlinked(100)).isEmpty();
   }
 
   @Test

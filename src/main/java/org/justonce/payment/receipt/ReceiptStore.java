@@ -43,7 +43,9 @@ public record ReceiptStore(
     return new StoredReceipt(new ReceiptReader(database, rows)).toReceipt();
   }
 
-  /** Finds the lock targets in one query; empty for an unknown payment. */
+  /**
+   * Finds the lock targets, in one query once the rows are linked; empty for an unknown payment.
+   */
   public Optional<LockTargets> lockTargetsOf(String paymentId) {
     if (!Identifiers.isWellFormed(paymentId)) {
       return Optional.empty();
@@ -51,12 +53,28 @@ public record ReceiptStore(
     payments.flush();
     String select =
         "SELECT COALESCE(p.receipt_id, p.id), COALESCE(r.order_id, r.claimed_order_id, '') FROM payment p, payment r WHERE p.id = ? AND r.%s = COALESCE(p.receipt_id, p.id)";
+    // An empty receipt id stands for a further row that release 1.1.0 has left unlinked.
+    String unlinked =
+        "SELECT '', '' FROM payment p, payment r WHERE p.id = ? AND r.receipt_id IS NULL AND r.shared_ref = COALESCE(p.shared_ref, p.provider_ref)";
     List<Map.Entry<String, String>> found =
         database.readWithoutWaiting(
-            select.formatted("id") + " UNION ALL " + select.formatted("receipt_id"),
+            String.join(
+                " UNION ALL ", select.formatted("id"), select.formatted("receipt_id"), unlinked),
             row -> Map.entry(row.getString(1), row.getString(2)),
             paymentId,
+            paymentId,
             paymentId);
+    if (found.stream().anyMatch(row -> row.getKey().isEmpty())) {
+      List<Payment> rows = new ReceiptRows(database).of(paymentId);
+      return Optional.of(
+          new LockTargets(
+              paymentId,
+              rows.get(0).id(),
+              rows.stream()
+                  .map(Payment::relatedOrderId)
+                  .filter(Identifiers::isWellFormed)
+                  .toList()));
+    }
     List<String> orderIds =
         found.stream().map(Map.Entry::getValue).filter(Identifiers::isWellFormed).toList();
     return found.stream()
