@@ -12,7 +12,7 @@ pipeline {
   }
 
   stages {
-    // the agent is root or has Chromium, its driver, Node.js and Redis
+    // the agent is root or has Chromium, its driver, hledger, Node.js and Redis
     stage('Tests') {
       steps {
         sh 'git clean -fdxq && .ci/run'

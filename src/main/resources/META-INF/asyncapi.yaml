@@ -492,6 +492,7 @@ components:
         currency: {$ref: "#/components/schemas/Currency"}
         tenant: {$ref: "#/components/schemas/Name"}
         reference: {type: string, description: missing if the order has none}
+        writtenOffMinor: {type: integer, format: int64, description: only if the order has ended as uncollectable}
     PaidOrderData:
       allOf: [{$ref: "#/components/schemas/OrderData"}]
       properties:

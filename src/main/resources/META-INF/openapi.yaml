@@ -828,6 +828,12 @@ paths:
           schema:
             $ref: "#/components/schemas/JournalEntryKind"
         - {name: allocated, in: query, description: "only money that belongs to an order, or only the rest", schema: {type: boolean}}
+        - name: category
+          in: query
+          schema:
+            $ref: "#/components/schemas/JournalEntryCategory"
+        - {name: valueFrom, in: query, description: "only entries with this `valueDate` or a later one; `from` and `to` are then unlimited", schema: {type: string, format: date}}
+        - {name: valueTo, in: query, description: "only entries with this `valueDate` or an earlier one; `from` and `to` are then unlimited", schema: {type: string, format: date}}
         - $ref: "#/components/parameters/limit"
         - {name: after, in: query, description: "the `cursor` of an earlier response", schema: {type: string}}
       responses:
@@ -958,6 +964,39 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/PaymentPage"
+    post:
+      operationId: recordPayment
+      tags: [admin payments]
+      summary: Record a payment that has no order yet
+      description: >-
+        The payment is unapplied, and can be applied or split. Provider and reference identify it. An unconfirmed payment that was dismissed,
+        or that has a refund and pays no order, gets the new amount. Role `finance` or above.
+      x-problems: [malformed-request, validation-failed, payment-reference-used, provider-not-allowed]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RecordPayment"
+      responses:
+        "201":
+          description: The payment is recorded.
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/KeptPayment"
+        "200":
+          description: The payment was already recorded. Nothing was changed.
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/KeptPayment"
+        "202":
+          description: The amount needs a second person. Nothing was changed yet.
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Approval"
   /api/v1/admin/payments/{id}:
     parameters:
       - $ref: "#/components/parameters/paymentId"
@@ -1010,11 +1049,12 @@ paths:
     post:
       operationId: resolvePayment
       tags: [admin payments]
-      summary: Resolve an unapplied payment
+      summary: Resolve an unapplied payment, or record a refund that was made elsewhere
       description: >-
         A payment can be resolved once. The same decision again changes nothing; a different one is refused. The payment and the order's
-        history keep who decided what, when and why. Role `finance` or above.
-      x-problems: [malformed-request, validation-failed, payment-not-found, payment-state-conflict, order-not-found, order-state-conflict, payment-reference-used, amount-mismatch, provider-not-allowed]
+        history keep who decided what, when and why. With `provider`, `refundRef` or `valueDate`, the action `refund` records a refund
+        of any payment, which can be taken back. Role `finance` or above.
+      x-problems: [malformed-request, validation-failed, payment-not-found, payment-state-conflict, order-not-found, order-state-conflict, payment-reference-used, amount-mismatch, provider-not-allowed, refund-state-conflict, refund-too-high]
       requestBody:
         required: true
         content:
@@ -1398,10 +1438,15 @@ paths:
       tags: [admin orders]
       summary: Write off what an order is still due or owed
       description: >-
-        A partly paid order becomes `PAID`. Money that an operator applies later reverses the write-off. Role `finance` or above.
+        A partly paid order becomes `PAID`, unless it is uncollectable. Money that an operator applies later reverses the write-off.
+        Role `finance` or above.
       x-problems: [malformed-request, validation-failed, order-not-found, order-state-conflict]
       requestBody:
-        $ref: "#/components/requestBodies/Reason"
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/WriteOffOrder"
       responses:
         "200":
           description: The books are corrected, or already were.
@@ -1560,9 +1605,12 @@ paths:
     post:
       operationId: endRefund
       tags: [admin payments]
-      summary: Say how a refund ended that its provider does not end
-      description: Sends no money. Before `failed` is accepted, the provider is asked where that is possible. Role `finance` or above.
-      x-problems: [malformed-request, validation-failed, refund-not-found, refund-state-conflict, provider-failed, provider-timeout]
+      summary: Record a refund's result, or take such a record back
+      description: >-
+        Sends no money. Before `failed` is accepted, the provider is asked where that is possible. With `provider`, `done` also completes a
+        failed refund, or replaces an operator's earlier record. If that provider has reported `refundRef`, the refund is merged into that
+        report. Role `finance` or above.
+      x-problems: [malformed-request, validation-failed, refund-not-found, refund-state-conflict, refund-too-high, provider-not-allowed, provider-failed, provider-timeout]
       requestBody:
         required: true
         content:
@@ -2710,13 +2758,18 @@ components:
     JournalEntryKind:
       type: string
       enum: [PAYMENT, REFUND, DISPUTE, WRITE_OFF, REVERSAL, ALLOCATION]
+    JournalEntryCategory:
+      type: string
+      description: >-
+        `NOT_CAPTURED` writes off the rest of a hold. `UNKNOWN_PAYMENT` is a refund or dispute whose payment and order are unknown.
+      enum: [ORDINARY, NOT_CAPTURED, UNKNOWN_PAYMENT]
     JournalEntry:
       type: object
       properties:
         id: {type: string, format: uuid}
         day: {type: string, format: date}
         bookedAt: {type: string, format: date-time}
-        valueDate: {type: [string, "null"], format: date, description: "the day on which the money moved, if an operator gave one or the entry missed its day"}
+        valueDate: {type: [string, "null"], format: date, description: "the day on which the money moved, if that is known to be before `day`, or if an operator gave one for a payment"}
         kind:
           $ref: "#/components/schemas/JournalEntryKind"
         subject: {type: string, enum: [PAYMENT, REFUND, DISPUTE, WRITE_OFF], description: what a reversal or an allocation is about}
@@ -2732,6 +2785,8 @@ components:
         tenant: {type: [string, "null"]}
         channel: {type: [string, "null"], description: "`API`, `CALLBACK`, `QUEUE` or `OPERATOR`; null if Justonce acted by itself"}
         decidedBy: {type: [string, "null"], description: the operator}
+        category:
+          $ref: "#/components/schemas/JournalEntryCategory"
     JournalPage:
       type: object
       properties:
@@ -2844,7 +2899,7 @@ components:
           description: >-
             `UNASSIGNED_REVERSAL`, `RECEIPT_OVER_REVERSED`, `PAYMENT_OVER_REVERSED`, `SHARES_DO_NOT_ADD_UP`, `CLAIM_CONTRADICTED`,
             `POSSIBLY_SAME_MONEY`, `PAYMENT_NOT_CAPTURED`, `REFUND_TAKEN_AS_RELEASE`, `REFUND_POSSIBLY_RELEASE`,
-            `REMAINDER_POSSIBLY_REFUNDED`,
+            `REMAINDER_POSSIBLY_REFUNDED`, `ORDER_PAID_WITH_REFUNDED_MONEY`, `OTHER_PAYMENT_REFUNDED`,
             `ORDER_OWED` or `ORDER_OVERPAID`
         paymentId: {type: [string, "null"]}
         orderId: {type: [string, "null"]}
@@ -2905,7 +2960,7 @@ components:
         id: {type: string, format: uuid}
         status:
           $ref: "#/components/schemas/ApprovalStatus"
-        kind: {type: string, enum: [REFUND, MANUAL_PAYMENT, REFUND_OF_UNAPPLIED_PAYMENT, APPLY_PAYMENT, MARK_PAYMENT_REFUNDED, DISMISS_PAYMENT, MARK_REFUND_DONE, MARK_REFUND_FAILED, SPLIT_PAYMENT, CANCEL_ORDER, CAPTURE, MOVE_PAYMENT, MERGE_PAYMENTS, WRITE_OFF, ASSIGN_REVERSAL]}
+        kind: {type: string, enum: [REFUND, MANUAL_PAYMENT, REFUND_OF_UNAPPLIED_PAYMENT, APPLY_PAYMENT, MARK_PAYMENT_REFUNDED, DISMISS_PAYMENT, MARK_REFUND_DONE, MARK_REFUND_FAILED, SPLIT_PAYMENT, CANCEL_ORDER, CAPTURE, MOVE_PAYMENT, MERGE_PAYMENTS, WRITE_OFF, ASSIGN_REVERSAL, RECORD_PAYMENT]}
         subjectId: {type: string, description: "the order, payment, refund or reversal that the request was sent to"}
         orderId: {type: [string, "null"]}
         tenant: {type: [string, "null"]}
@@ -2930,7 +2985,7 @@ components:
         orderId: {type: string, format: uuid}
         tenant: {type: string}
         outstandingMinor: {type: integer, format: int64, description: what is due or owed before the action}
-        reversedMinor: {type: integer, format: int64, description: what is refunded or disputed before the action}
+        reversedMinor: {type: integer, format: int64, description: "what is refunded or disputed before the action; for a refund, with the pending refunds"}
         amountMinor: {type: integer, format: int64, description: the money that the order gains; below 0 if it loses money}
         writeOffMinor: {type: integer, format: int64, description: the debt that is given up; below 0 if a write-off is reversed}
     ApprovalDetails:
@@ -2957,7 +3012,8 @@ components:
             ORDER_MARKED_PAID, RECORD_EXPIRED, API_KEY_CREATED, API_KEY_ROTATED, API_KEY_REVOKED, ENDPOINT_ENABLED, ENDPOINT_DISABLED, EVENTS_RESENT,
             LOGGED_IN, LOGIN_FAILED, LOGGED_OUT, ORDER_REFUNDED, REFUND_RESOLVED, PAYMENT_ATTEMPT_ENDED, PROVIDER_ASKED, PROVIDER_CHECKED, METADATA_ERASED,
             APPROVAL_REQUESTED, APPROVAL_GRANTED, APPROVAL_REJECTED, PRODUCT_SAVED, PRODUCT_WITHDRAWN, STOCK_MOVED, PRODUCTS_IMPORTED,
-            RECOVERY_CHECKED, ORDER_CANCELLED, PAYMENT_CAPTURED, PAYMENT_SPLIT, PAYMENT_MOVED, PAYMENTS_MERGED, ORDER_WRITTEN_OFF, REVERSAL_ASSIGNED]
+            RECOVERY_CHECKED, ORDER_CANCELLED, PAYMENT_CAPTURED, PAYMENT_SPLIT, PAYMENT_MOVED, PAYMENTS_MERGED, ORDER_WRITTEN_OFF, REVERSAL_ASSIGNED,
+            PAYMENT_RECORDED]
         target: {type: [string, "null"], description: "what was changed, for example a payment's id"}
         reason: {type: [string, "null"]}
         amountMinor: {type: [integer, "null"], format: int64, description: "of an action about money; of a request for approval, what is at stake"}
@@ -3330,6 +3386,7 @@ components:
           $ref: "#/components/schemas/Money"
         currency:
           $ref: "#/components/schemas/Currency"
+        valueDate: {type: [string, "null"], format: date, description: "the day on which the money moved, for the journal; not in the future"}
     Order:
       type: object
       properties:
@@ -3478,6 +3535,28 @@ components:
         acceptDifference: {type: boolean, default: false, description: the order is paid though another amount is due}
         partPayment: {type: boolean, default: false, description: "a smaller amount is applied, and the rest stays due; not with `acceptDifference`"}
         valueDate: {type: [string, "null"], format: date, description: "the day on which the money arrived, for the journal; not in the future"}
+    RecordPayment:
+      type: object
+      additionalProperties: false
+      required: [provider, providerRef, amountMinor, currency, reason]
+      properties:
+        provider: {type: string, pattern: "^[a-z0-9-]{1,32}$"}
+        providerRef:
+          $ref: "#/components/schemas/Text"
+          maxLength: 255
+        amountMinor:
+          $ref: "#/components/schemas/Money"
+        currency:
+          $ref: "#/components/schemas/Currency"
+        reason: {type: string, minLength: 1, maxLength: 1024, description: for the audit log}
+        valueDate: {type: [string, "null"], format: date, description: "the day on which the money moved, for the journal; not in the future"}
+    WriteOffOrder:
+      type: object
+      additionalProperties: false
+      required: [reason]
+      properties:
+        reason: {type: string, minLength: 1, maxLength: 1024, description: for the audit log}
+        uncollectable: {type: boolean, default: false, description: "an open order ends as `CANCELLED`, and not as `PAID`; required if nothing of it is paid"}
     OrderMarkedPaid:
       type: object
       properties:
@@ -3596,6 +3675,10 @@ components:
           description: required with `split`, not allowed otherwise; each order once, and together at most the payment
           items:
             $ref: "#/components/schemas/PaymentShare"
+        provider: {type: [string, "null"], pattern: "^[a-z0-9-]{1,32}$", description: "with `refund`: who has sent the money; by default the payment's provider"}
+        refundRef: {type: [string, "null"], minLength: 1, maxLength: 255, description: "with `refund`: that provider's id of the refund; required with `amountMinor`, which is otherwise all that is left"}
+        valueDate: {type: [string, "null"], format: date, description: "with `refund`: the day on which the money moved; not in the future"}
+        acceptOverrefund: {type: boolean, default: false, description: "with `refund`: more has gone back than was left of the payment"}
     PaymentShare:
       type: object
       additionalProperties: false
@@ -3687,6 +3770,7 @@ components:
         type: {type: string, enum: [refund, dispute]}
         state: {type: string, enum: [DONE, FAILED, OPEN, WON, LOST]}
         reference: {type: string, description: the provider's id of the refund or dispute}
+        refundId: {type: [string, "null"], description: the refund that was requested or recorded here}
         amountMinor: {type: integer, format: int64}
         currency:
           $ref: "#/components/schemas/Currency"
@@ -3775,6 +3859,7 @@ components:
         - $ref: "#/components/schemas/Refund"
       type: object
       properties:
+        sentBy: {type: string, description: "the provider that sends the money; `provider`, unless an operator has named another"}
         askedBy: {type: [string, "null"], description: the operator who asked for it}
         endedBy: {type: [string, "null"], description: the operator who said how it ended}
         note: {type: [string, "null"], description: "that operator's reason"}
@@ -3790,7 +3875,10 @@ components:
       additionalProperties: false
       required: [outcome, note]
       properties:
-        outcome: {type: string, enum: [done, failed]}
+        outcome: {type: string, enum: [done, failed, taken-back]}
+        provider: {type: [string, "null"], pattern: "^[a-z0-9-]{1,32}$", description: "with `done`: who has sent the money"}
+        valueDate: {type: [string, "null"], format: date, description: "with `done`: the day on which the money moved; not in the future"}
+        acceptOverrefund: {type: boolean, default: false, description: "with `done`: more has gone back than was left of the payment"}
         refundRef: {type: [string, "null"], minLength: 1, maxLength: 255, description: the provider's name of the refund}
         note: {type: string, minLength: 1, maxLength: 1024}
     PaymentAttempts:

@@ -127,4 +127,8 @@
     <tag-name>option</tag-name>
     <source>parts/option.xhtml</source>
   </tag>
+  <tag>
+    <tag-name>plain</tag-name>
+    <source>parts/plain.xhtml</source>
+  </tag>
 </facelet-taglib>

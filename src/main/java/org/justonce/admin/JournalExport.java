@@ -26,10 +26,10 @@ public record JournalExport(JournalQueries journal) {
 
   /** CSV has the API's field names, because programs read it. */
   private static final String CSV_TITLES =
-      "id,day,bookedAt,valueDate,kind,subject,amount,writtenOff,currency,provider,providerRef,refundOrDisputeRef,orderId,orderReference,paymentId,tenant,channel,decidedBy";
+      "id,day,bookedAt,valueDate,kind,subject,amount,writtenOff,currency,provider,providerRef,refundOrDisputeRef,orderId,orderReference,paymentId,tenant,channel,decidedBy,category";
 
   private static final String XLSX_TITLES =
-      "Entry,Day,%s,Value date,Kind,Subject,Amount,Written off,Currency,Provider,Payment reference,Refund or dispute,Order,Order reference,Payment,Tenant,Channel,Decided by";
+      "Entry,Day,%s,Value date,Kind,Subject,Amount,Written off,Currency,Provider,Payment reference,Refund or dispute,Order,Order reference,Payment,Tenant,Channel,Decided by,Category";
 
   @Inject
   public JournalExport {}
@@ -79,7 +79,8 @@ public record JournalExport(JournalQueries journal) {
         position.paymentId(),
         position.tenant(),
         entry.channel(),
-        entry.decidedBy());
+        entry.decidedBy(),
+        entry.category().name());
   }
 
   /** Returns the file's name without its extension. It says whether the days are final. */

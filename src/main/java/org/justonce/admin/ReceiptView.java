@@ -13,6 +13,7 @@ import org.justonce.application.json.NullableText;
 import org.justonce.correction.Correction;
 import org.justonce.payment.receipt.Receipt;
 import org.justonce.payment.receipt.ReceiptPart;
+import org.justonce.payment.receipt.RequestedRefund;
 import org.justonce.payment.receipt.Reversal;
 
 /**
@@ -59,6 +60,15 @@ public record ReceiptView(Receipt whole, Set<String> visiblePartIds, boolean isO
     Map<String, Long> shares = new TreeMap<>(reversal.shares());
     shares.keySet().retainAll(visiblePartIds);
     return shares;
+  }
+
+  /** The id of the refund that was requested or recorded here; null for none. */
+  public String refundId(Reversal reversal) {
+    return whole.requestsOf(reversal).stream()
+        .filter(request -> visiblePartIds.contains(request.partId()))
+        .map(RequestedRefund::id)
+        .findFirst()
+        .orElse(null);
   }
 
   /** The visible amount of a refund or dispute. */
@@ -110,6 +120,7 @@ public record ReceiptView(Receipt whole, Set<String> visiblePartIds, boolean isO
         .add("type", reversal.isRefund() ? "refund" : "dispute")
         .add("state", reversal.state().name())
         .add("reference", reversal.reference())
+        .add("refundId", NullableText.of(refundId(reversal)))
         .add("amountMinor", amountMinor(reversal))
         .add("currency", reversal.currency())
         .add("unassignedMinor", isOwner ? reversal.unassignedMinor() : 0)

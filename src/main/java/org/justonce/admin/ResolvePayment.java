@@ -14,6 +14,7 @@ import org.justonce.payment.Decision;
 import org.justonce.payment.ResolutionAction;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredText;
+import org.justonce.refund.RefundRecord;
 
 /**
  * The command to resolve an unapplied payment.
@@ -23,6 +24,8 @@ import org.justonce.platform.StoredText;
  *     request says nothing of it
  * @param rule what happens if the amount is not what is due
  * @param shares into which it is split; empty for other actions
+ * @param refund the details of a refund that was made elsewhere, also of an applied payment; null
+ *     if the payment is only marked as refunded, and for other actions
  */
 public record ResolvePayment(
     ResolutionAction action,
@@ -30,6 +33,7 @@ public record ResolvePayment(
     FoundData found,
     AmountRule rule,
     List<PaymentShare> shares,
+    RefundRecord refund,
     Decision decision) {
 
   private static final String ACTIONS =
@@ -44,6 +48,17 @@ public record ResolvePayment(
 
   /** What an application needs beside it. */
   private record Target(@NotNull @Size(min = 1, max = 255) @StoredText String orderId) {}
+
+  /** A command without the details of a refund. */
+  public ResolvePayment(
+      ResolutionAction action,
+      String orderId,
+      FoundData found,
+      AmountRule rule,
+      List<PaymentShare> shares,
+      Decision decision) {
+    this(action, orderId, found, rule, shares, null, decision);
+  }
 
   /**
    * Reads the command.
@@ -74,10 +89,20 @@ public record ResolvePayment(
         action.equals(Optional.of(ResolutionAction.SPLIT))
             ? PaymentShare.readAll(document)
             : List.of();
+    RefundRecord refund =
+        action.equals(Optional.of(ResolutionAction.REFUND))
+            ? RefundRecord.readOfPayment(document)
+            : null;
     document.refuseUnknownMembers();
     document.throwIfInvalid();
     return new ResolvePayment(
-        action.orElseThrow(), orderId, found, rule, shares, new Decision(operator, head.note()));
+        action.orElseThrow(),
+        orderId,
+        found,
+        rule,
+        shares,
+        refund,
+        new Decision(operator, head.note()));
   }
 
   /** The orders that are to get money. */

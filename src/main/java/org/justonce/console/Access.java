@@ -73,6 +73,7 @@ public class Access {
           entry("sendBack", Roles.FINANCE), // Refunds a payment through the provider.
           entry("return", Roles.FINANCE), // Marks a payment as refunded.
           entry("decision", Roles.FINANCE), // Records the result of a refund.
+          entry("takeBack", Roles.FINANCE), // Takes the record of a refund back.
           entry("approval", Roles.FINANCE));
 
   @Inject private Ownership tenantOwnership;

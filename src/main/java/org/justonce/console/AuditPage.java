@@ -131,6 +131,7 @@ public class AuditPage extends ListPage<AuditList.Row> {
           PAYMENT_DISMISSED,
           PAYMENT_SPLIT,
           PAYMENTS_MERGED,
+          PAYMENT_RECORDED,
           PAYMENT_MOVED ->
           PageUrls.of("payment", "id", target);
       case DEAD_LETTER_REDRIVEN -> PageUrls.of("search", "q", target);

@@ -66,12 +66,22 @@ public sealed interface Correction {
     }
   }
 
-  /** Gives up what an order is still due or owed. */
-  record WriteOff(String targetId) implements Correction {
+  /**
+   * Gives up what an order is still due or owed.
+   *
+   * @param isUncollectable whether an open order ends as cancelled, and not as paid
+   */
+  record WriteOff(String targetId, boolean isUncollectable) implements Correction {
+
+    public static WriteOff read(RequestDocument document, String orderId) {
+      return new WriteOff(orderId, document.optionalTruth("uncollectable"));
+    }
 
     @Override
     public JsonObject json() {
-      return JsonValue.EMPTY_JSON_OBJECT;
+      return isUncollectable
+          ? JSON.createObjectBuilder().add("uncollectable", true).build()
+          : JsonValue.EMPTY_JSON_OBJECT;
     }
   }
 

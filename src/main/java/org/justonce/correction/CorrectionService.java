@@ -85,7 +85,7 @@ public record CorrectionService(
     }
     return correction instanceof Correction.Assign assign
         ? planAssignment(assign, decision)
-        : planWriteOff(correction.targetId(), decision);
+        : planWriteOff((Correction.WriteOff) correction, decision);
   }
 
   private Plan<CorrectionResult> planMove(Correction.Move move, Decision decision) {
@@ -179,25 +179,39 @@ public record CorrectionService(
             });
   }
 
-  private Plan<CorrectionResult> planWriteOff(String orderId, Decision decision) {
-    Order order = orders.lock(orderId).orElse(null);
+  private Plan<CorrectionResult> planWriteOff(Correction.WriteOff command, Decision decision) {
+    Order order = orders.lock(command.targetId()).orElse(null);
     if (order == null) {
-      return rejected(OrderProblem.notFound(orderId));
+      return rejected(OrderProblem.notFound(command.targetId()));
     }
-    bookkeeper.updateBalanceIfDisputed(order);
+    bookkeeper.updateBalanceIfReversed(order);
     long restMinor = order.dueMinor() + order.owedMinor();
-    if (restMinor == 0 && order.amounts().writtenOffMinor() > 0) {
-      return repeated();
+    if (restMinor == 0) {
+      return order.amounts().writtenOffMinor() > 0
+          ? repeated()
+          : orderConflict("Nothing is due or owed.");
     }
-    if (restMinor == 0 || order.dueMinor() == order.totalMinor()) {
-      String detail =
-          restMinor == 0
-              ? "Nothing is due or owed."
-              : "Nothing of the order is paid. Cancel it instead.";
-      return rejected(new Refusal(OrderProblem.ORDER_STATE_CONFLICT, detail));
+    boolean cancels = command.isUncollectable() && order.isWaiting();
+    if (cancels && order.isHeld()) {
+      return orderConflict(
+          "A payment of the order is authorized. Capture it, or cancel the order.");
     }
-    Runnable writeOff = () -> allocations.writeOff(order, restMinor, Arrival.byOperator(decision));
-    return planned(List.of(order.effectOf(0, restMinor)), 0, order.currency(), writeOff);
+    if (!cancels && order.dueMinor() == order.totalMinor()) {
+      return orderConflict(
+          "Nothing of the order is paid. Cancel it, or write it off as uncollectable.");
+    }
+    Arrival arrival = Arrival.byOperator(decision);
+    return planned(
+        List.of(order.effectOf(0, restMinor)),
+        0,
+        order.currency(),
+        cancels
+            ? () -> allocations.endAsUncollectable(order, arrival)
+            : () -> allocations.writeOff(order, restMinor, arrival));
+  }
+
+  private static Plan<CorrectionResult> orderConflict(String detail) {
+    return rejected(new Refusal(OrderProblem.ORDER_STATE_CONFLICT, detail));
   }
 
   private Plan<CorrectionResult> planAssignment(Correction.Assign assign, Decision decision) {

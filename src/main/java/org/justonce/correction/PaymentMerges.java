@@ -6,11 +6,13 @@ import static org.justonce.correction.CorrectionResult.rejected;
 import static org.justonce.correction.CorrectionResult.repeated;
 
 import jakarta.inject.Inject;
+import java.time.LocalDate;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.justonce.application.Refusal;
 import org.justonce.order.Allocations;
 import org.justonce.order.OrderStore;
@@ -59,11 +61,9 @@ public record PaymentMerges(
           "Only two readable payments of this application, in one currency, can be the same money.");
     }
     PaymentPair pair = PaymentPair.of(first, ofFirst.current(), second, ofSecond.current());
-    if (!first.holdsMoney() || !second.holdsMoney()) {
+    if (Stream.of(first, second).anyMatch(row -> !row.holdsMoney() && !row.isSplit())) {
       // An earlier merge has left both in one receipt, and has dismissed one.
-      return pair.isOneReceipt()
-          ? repeated()
-          : conflict("A payment that was dismissed or split holds no money.");
+      return pair.isOneReceipt() ? repeated() : conflict("A dismissed payment holds no money.");
     }
     return pair.rejection()
         .or(() -> checkProvider(pair))
@@ -71,12 +71,14 @@ public record PaymentMerges(
         .orElseGet(() -> planAllowed(pair, locked, decision));
   }
 
-  /** The duplicate's provider must be allowed to pay the kept payment's order. */
+  /** The duplicate's provider must be allowed to pay the kept payment's orders. */
   private Optional<Refusal> checkProvider(PaymentPair pair) {
     String provider = pair.duplicateReceipt().provider();
-    return orders
-        .lock(pair.kept().orderId())
-        .flatMap(order -> providerTenants.rejectionFor(provider, order.tenant()));
+    return pair.keptReceipt().parts().stream()
+        .filter(part -> pair.kept().isSplit() || part.id().equals(pair.kept().id()))
+        .flatMap(part -> orders.lock(part.orderId()).stream())
+        .flatMap(order -> providerTenants.rejectionFor(provider, order.tenant()).stream())
+        .findFirst();
   }
 
   /** The order keeps the lower amount. If the provider has reported more, the rest is unapplied. */
@@ -96,11 +98,15 @@ public record PaymentMerges(
         kept.currency(),
         () -> {
           LockedReceipt ofDuplicate = locked.get(duplicate.id());
+          // Within one receipt the report's entry is reversed, so the kept payment takes its day.
+          boolean takesDay = pair.isOneReceipt() && pair.isConfirmation();
+          LocalDate reportedDay = takesDay ? orders.journal().valueDateOf(duplicate.id()) : null;
           pair.copiedReversals().forEach(copy -> bookkeeper.remove(ofDuplicate, copy, arrival));
           allocations.unapply(duplicate, decision);
           LockedReceipt joint = joinReceipts(pair, locked.get(kept.id()), ofDuplicate, arrival);
           allocations.merge(joint, kept, duplicate, lowerMinor, decision, arrival);
           bookkeeper.book(joint, arrival);
+          orders.journal().correctValueDate(kept.id(), arrival.withValueDate(reportedDay));
         });
   }
 

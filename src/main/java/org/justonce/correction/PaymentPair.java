@@ -18,17 +18,21 @@ import org.justonce.payment.receipt.Reversal;
  *       right one. This is a "confirmation", and only here may the amounts differ.
  *   <li>Two providers have reported it, such as a card gateway and the bank.
  *   <li>One provider has reported it twice with different details. Both rows are in one receipt.
+ *   <li>One was split, and the other has the whole amount of its shares.
  * </ul>
  */
 record PaymentPair(Payment kept, Receipt keptReceipt, Payment duplicate, Receipt duplicateReceipt) {
 
-  /** Keeps a shop's payment rather than a provider's report, and else one that pays an order. */
+  /**
+   * Keeps a payment that was split; else a shop's payment rather than a provider's report; and else
+   * one that pays an order.
+   */
   static PaymentPair of(Payment first, Receipt ofFirst, Payment second, Receipt ofSecond) {
     boolean keepsFirst =
         first.lacksProviderReport() == second.lacksProviderReport()
             ? first.orderId() != null && second.orderId() == null
             : first.lacksProviderReport();
-    return keepsFirst
+    return first.isSplit() || (keepsFirst && !second.isSplit())
         ? new PaymentPair(first, ofFirst, second, ofSecond)
         : new PaymentPair(second, ofSecond, first, ofFirst);
   }
@@ -49,14 +53,18 @@ record PaymentPair(Payment kept, Receipt keptReceipt, Payment duplicate, Receipt
         .toList();
   }
 
-  /** Why the two cannot be merged now; empty if they can. Both rows must hold money. */
+  /** Why the two cannot be merged now; empty if they can. Each row must hold money, or be split. */
   Optional<Refusal> rejection() {
+    if (kept.isSplit() && !isWholeOfSplit()) {
+      return conflict(
+          "A payment that was split can be merged only with one payment of its whole amount.");
+    }
     if (!isConfirmation() && (!kept.amountMinor().equals(duplicate.amountMinor()) || areParts())) {
       return conflict("These payments differ in amount, or are parts of one transfer.");
     }
     ReceiptPart.Use use = duplicateReceipt.part(duplicate.id()).orElseThrow().use();
     // The operator has matched only the kept payment, and not the other parts of its receipt.
-    boolean hasOtherParts = !isOneReceipt() && keptReceipt.parts().size() > 1;
+    boolean hasOtherParts = !isOneReceipt() && !kept.isSplit() && keptReceipt.parts().size() > 1;
     if (hasOtherParts || use == ReceiptPart.Use.MARKED_REFUNDED) {
       return conflict("One of the payments has other parts, or is marked as refunded.");
     }
@@ -65,6 +73,14 @@ record PaymentPair(Payment kept, Receipt keptReceipt, Payment duplicate, Receipt
           "Both providers have reported a refund or dispute that may be the same, and could count twice.");
     }
     return duplicateReceipt.refusalToUse(duplicate.id()).or(this::refusalToUseKept);
+  }
+
+  private boolean isWholeOfSplit() {
+    return !isOneReceipt()
+        && duplicate.holdsMoney()
+        && duplicateReceipt.parts().size() == 1
+        && duplicate.amountMinor().equals(kept.amountMinor())
+        && duplicate.amountMinor() == keptReceipt.amountMinor();
   }
 
   /** Within one receipt, a split's share or a shop's payment is money of its own. */

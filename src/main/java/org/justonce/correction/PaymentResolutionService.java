@@ -225,6 +225,11 @@ public record PaymentResolutionService(
     if (rejection.isPresent()) {
       return rejected(rejection.get());
     }
+    if (action == ResolutionAction.DISMISS && receipt.current().isOnlyPartAndRefunded(paymentId)) {
+      return rejected(
+          PaymentProblem.conflict(
+              "The payment has a refund, which would no longer count. Merge it with the right payment, or record it again with the right amount."));
+    }
     Optional<Order> order = orders.lock(payment.intendedOrderId());
     return Plan.of(
         orders.riskOfOutflow(payment, payment.isReadable() ? payment.amountMinor() : 0),

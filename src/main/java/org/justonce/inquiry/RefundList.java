@@ -15,6 +15,7 @@ import org.justonce.accounting.ownership.TenantTable;
 import org.justonce.accounting.report.MovementSql;
 import org.justonce.application.TenantScope;
 import org.justonce.application.paging.TimeSlice;
+import org.justonce.payment.reversal.PaymentReversalFact;
 import org.justonce.payment.reversal.RefundStatus;
 import org.justonce.platform.Database;
 import org.justonce.platform.ListQuery;
@@ -36,7 +37,9 @@ public class RefundList {
   private static final String IS_UNREQUESTED_REFUND =
       """
       kind = 'REFUND' AND (SELECT COUNT(*) FROM refund r
-      WHERE r.provider = money_back.provider AND r.back_ref = money_back.back_ref) = 0""";
+      WHERE r.provider = money_back.provider AND r.back_ref = money_back.back_ref) = 0
+      AND (SELECT COUNT(*) FROM refund r WHERE r.reversal_id = money_back.id) = 0 AND back_ref NOT LIKE '%s'"""
+          .formatted("%" + PaymentReversalFact.WITHDRAWN + "%");
 
   /**
    * Unlike the table's general rule of ownership, this lets a small tenant's query begin at its
@@ -135,6 +138,7 @@ public class RefundList {
             row.getString(7),
             row.getString(8),
             row.getString(9),
+            row.getString(7),
             null,
             null,
             false,

@@ -40,7 +40,7 @@ public record Allocations(
 
   /** Why this money cannot be applied to the order; empty if it fits. */
   public Optional<Refusal> check(Order order, PaymentFact fact, AmountRule rule) {
-    bookkeeper.updateBalanceIfDisputed(order);
+    bookkeeper.updateBalanceIfReversed(order);
     return providerTenants
         .rejectionFor(fact.provider(), order.tenant())
         .or(() -> order.refusalToAllocate(fact, rule));
@@ -112,7 +112,11 @@ public record Allocations(
             order ->
                 payment.orderId() == null
                     ? order.effectOf(0, 0)
-                    : order.effectOf(-payment.amountMinor(), -order.amounts().writtenOffMinor()))
+                    : order.effectOf(
+                        -payment.amountMinor(),
+                        order.isUncollectable()
+                            ? payment.amountMinor()
+                            : -order.amounts().writtenOffMinor()))
         .toList();
   }
 
@@ -151,7 +155,7 @@ public record Allocations(
       if (changeMinor != 0) {
         history.noted(order, "payment-corrected", kept, changeMinor, arrival);
       }
-      bookkeeper.updateBalanceIfDisputed(order, receipt.current());
+      bookkeeper.updateBalanceIfReversed(order, receipt.current());
       bookkeeper.settleIfNothingDue(order);
     }
   }
@@ -165,6 +169,16 @@ public record Allocations(
     bookkeeper.removeReleaseRefundAndBook(receipt, hold);
     long uncapturedMinor = order.totalMinor() - capturedMinor - order.amounts().writtenOffMinor();
     writeOff(order, Math.min(order.owedMinor(), uncapturedMinor), Arrival.byNobody());
+  }
+
+  /** Cancels an open order and writes off what is due. Its units count as sold. */
+  public void endAsUncollectable(Order order, Arrival arrival) {
+    Instant now = StoredInstant.now();
+    long dueMinor = order.dueMinor();
+    order.cancel();
+    writeOff(order, dueMinor, arrival);
+    history.cancelled(order.id(), arrival, now);
+    orders.appendEvent(order, OrderEvent.of(order, "order.cancelled", now));
   }
 
   /** Gives up an amount that is still outstanding on the order. */

@@ -4,10 +4,12 @@ import jakarta.persistence.Column;
 import jakarta.persistence.Embeddable;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.List;
 import org.justonce.order.command.Adjustment;
 import org.justonce.order.command.OrderDetails;
 import org.justonce.payment.receipt.OrderBalance;
+import org.justonce.payment.receipt.OrderReceipts;
 
 /** The columns in which an order stores its {@link OrderBalance}. */
 @Embeddable
@@ -33,6 +35,10 @@ public class Balance {
 
   @Column(name = "lost_minor")
   private long lostMinor;
+
+  /** The time of the last refund from before the order was paid; null for none. */
+  @Column(name = "due_again_until")
+  private Instant dueAgainUntil;
 
   /** Null if the write-off is what a paid order's payments lack of its total. */
   @Column(name = "written_off_minor")
@@ -74,6 +80,14 @@ public class Balance {
   OrderBalance amounts(boolean isPaid) {
     return OrderBalance.ofColumns(
         isPaid, totalMinor, paidMinor, refundedMinor, disputedMinor, lostMinor, writtenOffMinor);
+  }
+
+  /** Returns the amounts with the receipts' reversals. An open order's refunds are due again. */
+  OrderBalance withReversals(OrderReceipts receipts, OrderStatus status) {
+    if (status == OrderStatus.INVENTORY_RESERVED) {
+      dueAgainUntil = receipts.lastRefundAt().orElse(null);
+    }
+    return amounts(status == OrderStatus.PAID).withReversals(receipts, dueAgainUntil);
   }
 
   void store(OrderBalance amounts, boolean isPaid) {

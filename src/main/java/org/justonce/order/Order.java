@@ -40,6 +40,7 @@ import org.justonce.payment.PaymentProblem;
 import org.justonce.payment.hold.AuthorizationView;
 import org.justonce.payment.hold.PaymentAuthorization;
 import org.justonce.payment.receipt.OrderBalance;
+import org.justonce.payment.receipt.OrderReceipts;
 import org.justonce.platform.SqlChange;
 
 /**
@@ -49,7 +50,8 @@ import org.justonce.platform.SqlChange;
  * becomes {@code PAID} when nothing is due any more, or {@code CANCELLED} by its client, or {@code
  * EXPIRED} by time; these three states are final. The state decides, not the clock: a payment that
  * finds {@code INVENTORY_RESERVED} is applied, however late. An order that costs nothing needs no
- * payment.
+ * payment. An "uncollectable" order is {@code CANCELLED} with its debt written off, and keeps its
+ * units and payments.
  *
  * <p>The caller locks the order's row and checks before each change: {@link #refusalToAllocate} and
  * {@link #refusalToCancel} return the reason against it. A change that is not allowed throws.
@@ -189,9 +191,9 @@ public class Order {
         && balance.allowsPartialPayments() == command.details().partialPayments();
   }
 
-  /** Whether the order is unpaid but open, or paid, so that its reference cannot be reused. */
+  /** Whether the order is open, paid or uncollectable, so that its reference cannot be reused. */
   boolean isLive() {
-    return status == OrderStatus.INVENTORY_RESERVED || status == OrderStatus.PAID;
+    return isWaiting() || status == OrderStatus.PAID || isUncollectable();
   }
 
   /** Whether the order is still open after its expiry, with no payment processing or on hold. */
@@ -208,7 +210,7 @@ public class Order {
     return isWaiting() && deadlines.isPaymentProcessing() && !isHeld();
   }
 
-  boolean isWaiting() {
+  public boolean isWaiting() {
     return status == OrderStatus.INVENTORY_RESERVED;
   }
 
@@ -229,7 +231,7 @@ public class Order {
   }
 
   /** Whether the order is open and secured by an authorization hold at a provider. */
-  boolean isHeld() {
+  public boolean isHeld() {
     return isWaiting() && authorization.isHeldOrCapturing();
   }
 
@@ -342,8 +344,19 @@ public class Order {
     return balance.amounts(status == OrderStatus.PAID);
   }
 
-  void setAmounts(OrderBalance amounts) {
-    balance.store(amounts, status == OrderStatus.PAID);
+  /** Whatever an uncollectable order lacks is written off. */
+  private void setAmounts(OrderBalance amounts) {
+    long givenUpMinor = isUncollectable() ? amounts.outstandingMinor() : 0;
+    balance.store(amounts.plus(0, givenUpMinor), status == OrderStatus.PAID);
+  }
+
+  /** Takes what is refunded, disputed and lost from the money behind the order. */
+  void setReversals(OrderReceipts receipts) {
+    setAmounts(balance.withReversals(receipts, status));
+  }
+
+  boolean isUncollectable() {
+    return receivable().isUncollectable();
   }
 
   /** The amount that has been paid towards the order. */
@@ -360,9 +373,11 @@ public class Order {
     return status == OrderStatus.PAID ? amounts().outstandingMinor() : 0;
   }
 
-  /** Why the order cannot be refunded; empty if it is paid. */
+  /** Why the order cannot be refunded; empty if it has ended, and keeps its payments. */
   public Optional<Refusal> refusalToRefund() {
-    return status == OrderStatus.PAID ? Optional.empty() : Optional.of(stateConflict());
+    return status == OrderStatus.PAID || isUncollectable()
+        ? Optional.empty()
+        : Optional.of(stateConflict());
   }
 
   /** Why the order cannot be cancelled; empty if it can, or already is. */

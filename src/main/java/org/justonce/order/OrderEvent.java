@@ -62,6 +62,9 @@ public record OrderEvent(String id, String type, Instant occurredAt, JsonObject 
     if (order.reference() != null) {
       data.add("reference", order.reference());
     }
+    if (order.isUncollectable()) {
+      data.add("writtenOffMinor", order.amounts().writtenOffMinor());
+    }
     return data;
   }
 }

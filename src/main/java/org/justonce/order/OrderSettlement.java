@@ -127,7 +127,7 @@ record OrderSettlement(
       return PaymentCase.ONLY_HELD;
     }
     if (order.isWaiting() || channel == Door.OPERATOR) {
-      bookkeeper.updateBalanceIfDisputed(order);
+      bookkeeper.updateBalanceIfReversed(order);
     }
     return PaymentCase.ofNew(order, attempt.fact(), attempt.rule(), channel);
   }

@@ -97,20 +97,34 @@ public record ReceiptBookkeeper(
 
   /** Takes a refund or dispute from its orders, deletes it, and reverses it in the journal. */
   public void remove(LockedReceipt receipt, Reversal reversal, Arrival arrival) {
-    updateOrders(receipt, receipt.current().with(reversal.withShares(Map.of())), Optional.empty());
-    orders.flush();
+    takeFromOrders(receipt, reversal);
     receipt.deleteReversal(reversal);
     orders.journal().recordDeletedReversal(reversal.id(), arrival);
   }
 
+  /** Takes a refund from its receipt and orders. It then counts as one of an unknown payment. */
+  public void unlink(LockedReceipt receipt, Reversal refund, Arrival arrival) {
+    takeFromOrders(receipt, refund);
+    receipt.unlinkReversal(refund);
+    orders.journal().recordUnlinkedReversal(refund.id(), arrival);
+    orders.journal().recordReceipt(receipt, arrival);
+  }
+
+  private void takeFromOrders(LockedReceipt receipt, Reversal reversal) {
+    updateOrders(receipt, receipt.current().with(reversal.withShares(Map.of())), Optional.empty());
+    orders.flush();
+  }
+
   /** Recomputes what is refunded, disputed and lost. The given receipts are not loaded again. */
   public void updateBalance(Order order, Receipt... loaded) {
-    order.setAmounts(order.amounts().withReversals(receipts.ofOrder(order.id(), loaded)));
+    order.setReversals(receipts.ofOrder(order.id(), loaded));
   }
 
   /** Call it before deciding on a debt, because earlier releases stored too little as lost. */
-  public void updateBalanceIfDisputed(Order order, Receipt... loaded) {
-    if (order.amounts().disputedMinor() > 0 || order.amounts().lostMinor() > 0) {
+  public void updateBalanceIfReversed(Order order, Receipt... loaded) {
+    OrderBalance amounts = order.amounts();
+    boolean hasRefundDueAgain = order.isWaiting() && amounts.refundedMinor() > 0;
+    if (hasRefundDueAgain || amounts.disputedMinor() > 0 || amounts.lostMinor() > 0) {
       updateBalance(order, loaded);
     }
   }

@@ -9,9 +9,14 @@ import org.justonce.payment.receipt.OrderBalance;
 public record Receivable(
     OrderStatus status, OrderBalance balance, boolean partialPayments, boolean manualCapture) {
 
+  /** Whether the order has ended with a write-off. Other cancelled orders have no money. */
+  public boolean isUncollectable() {
+    return status == OrderStatus.CANCELLED && balance.paidMinor() + balance.writtenOffMinor() > 0;
+  }
+
   /** Whether the order awaits payment, is owed money, or has written off at least this amount. */
   public boolean isOpenFor(long paymentMinor) {
-    return status == OrderStatus.PAID
+    return status == OrderStatus.PAID || isUncollectable()
         ? balance.outstandingMinor() > 0 || paymentMinor <= balance.collectibleMinor()
         : status == OrderStatus.INVENTORY_RESERVED;
   }
@@ -19,7 +24,7 @@ public record Receivable(
   /** Whether an order that is open for the payment takes its amount under this rule. */
   public boolean fits(long paymentMinor, AmountRule rule) {
     boolean takesParts =
-        status == OrderStatus.PAID
+        status != OrderStatus.INVENTORY_RESERVED
             || partialPayments
             || (rule == AmountRule.PART_PAYMENT && !manualCapture);
     return rule == AmountRule.ACCEPT_DIFFERENCE

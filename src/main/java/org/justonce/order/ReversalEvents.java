@@ -109,9 +109,11 @@ final class ReversalEvents {
     String bookedRef =
         receipt.allocationOf(order.id()).map(ReceiptPart::bookedRef).orElse(receipt.providerRef());
     PaymentFact money =
-        new PaymentFact(receipt.provider(), bookedRef, order.id(), toldMinor, order.currency());
+        new PaymentFact(
+            receipt.senderOf(reversal), bookedRef, order.id(), toldMinor, order.currency());
     Change undoing = reversal.isRefund() ? Change.REFUND_FAILED : Change.DISPUTE_WON;
-    PaymentReversalFact.Details reason = new PaymentReversalFact.Details(null, null, "reassigned");
+    PaymentReversalFact.Details reason =
+        new PaymentReversalFact.Details(null, null, PaymentReversalFact.REASSIGNED);
     PaymentReversalFact retraction =
         new PaymentReversalFact(undoing, money, reversal.reference(), null, reason);
     // A negative count keeps the event's id apart from that of a real failure or win.
@@ -129,11 +131,13 @@ final class ReversalEvents {
             .bookedRef();
     Optional<Report> cause = reportOf(reversal);
     PaymentReversalFact whole = cause.map(Report::fact).orElseGet(stored(reversal)::toFact);
+    String refundId = receipt.requestOf(reversal).map(RequestedRefund::id).orElse(whole.refundId());
+    // If a record has only been replaced, the shop's request has not failed.
+    boolean isReplaced = PaymentReversalFact.REASSIGNED.equals(whole.details().reason());
     PaymentReversalFact share =
         whole
             .withPayment(whole.payment().provider(), Nfc.normalize(bookedRef), shareMinor)
-            .withRefundId(
-                receipt.requestOf(reversal).map(RequestedRefund::id).orElse(whole.refundId()));
+            .withRefundId(isReplaced ? null : refundId);
     Instant now = StoredInstant.now();
     books.orders().appendReversalEvent(order, share, stored(reversal).earlierOccurrences(), now);
     HistoryNote note = HistoryNote.of(share, cause.map(Report::arrival).orElse(Arrival.byNobody()));

@@ -206,11 +206,11 @@ public record UnappliedPayments(
    * operator has recorded it, it is now confirmed. A payment that was only held, or was discarded,
    * counts as not recorded.
    */
-  public boolean confirmIfRecorded(PaymentFact fact) {
+  public boolean confirmIfRecorded(PaymentFact fact, Arrival arrival) {
     return payments
         .find(fact)
         .filter(row -> row.confirmation() != PaymentConfirmation.HELD && !row.isDiscarded())
-        .filter(row -> unconfirmed.confirmIfRecorded(row, fact))
+        .filter(row -> unconfirmed.confirmIfRecorded(row, fact, arrival))
         .isPresent();
   }
 

@@ -37,20 +37,22 @@ public record UnconfirmedPayments(
   public UnconfirmedPayments {}
 
   /** Returns whether the report is a repeat. If so, it confirms a payment that is unconfirmed. */
-  boolean confirmIfRecorded(Payment existing, PaymentFact report) {
+  boolean confirmIfRecorded(Payment existing, PaymentFact report, Arrival arrival) {
     return isConfirmedBy(existing, report)
-        ? confirmUnderLock(locks.lock(existing.id()), existing.id(), report)
+        ? confirmUnderLock(locks.lock(existing.id()), existing.id(), report, arrival)
         : receipts.isRecorded(existing, report);
   }
 
   /** Checks again, because an operator may just have dismissed or merged the payment. */
-  private boolean confirmUnderLock(LockedReceipt receipt, String paymentId, PaymentFact report) {
+  private boolean confirmUnderLock(
+      LockedReceipt receipt, String paymentId, PaymentFact report, Arrival arrival) {
     Payment existing = receipt.payment(paymentId);
     if (isConfirmedBy(existing, report)) {
       // If the payment was split, its shares are confirmed with it.
       receipt.rows().stream()
           .filter(Payment::lacksProviderReport)
           .forEach(row -> receipt.payment(row.id()).setConfirmation(PaymentConfirmation.CONFIRMED));
+      bookkeeper.orders().journal().correctValueDate(paymentId, arrival);
     }
     return receipts.isRecorded(existing, report);
   }
@@ -74,7 +76,7 @@ public record UnconfirmedPayments(
       return Optional.empty(); // The usual repeat changes nothing, and so needs no lock.
     }
     LockedReceipt receipt = locks.lock(found.id());
-    if (confirmUnderLock(receipt, found.id(), report)) {
+    if (confirmUnderLock(receipt, found.id(), report, arrival)) {
       return Optional.empty();
     }
     Payment existing = receipt.payment(found.id());
@@ -132,5 +134,6 @@ public record UnconfirmedPayments(
         reversal ->
             !fits && reversal.takesMoney() && reversal.shares().containsKey(unconfirmed.id());
     bookkeeper.book(receipt, ReversalAssignment.assignAnew(assigned, mayBeOfExcess), arrival);
+    bookkeeper.orders().journal().correctValueDate(unconfirmed.id(), arrival);
   }
 }

@@ -12,7 +12,7 @@ import java.time.LocalDate;
  * @param actor the operator who decided so; null through every other door
  * @param note why, in the operator's words; null when that stands elsewhere, and through every
  *     other door
- * @param valueDate the day on which an operator says that the money arrived; null for none
+ * @param valueDate the day on which the reporter says that the money moved; null for none
  */
 public record Arrival(
     Door door, String deliveryId, String rawEvent, String actor, String note, LocalDate valueDate) {

@@ -32,7 +32,7 @@ import org.justonce.platform.StoredInstant;
  * status     orderId  may become                         holds money
  * APPLIED    set      UNAPPLIED                          yes
  * UNAPPLIED  null     APPLIED, REFUNDED or DISMISSED     yes
- * REFUNDED   null     UNAPPLIED, if the refund fails     yes, but it has gone back
+ * REFUNDED   null     UNAPPLIED or DISMISSED             yes, but it has gone back
  * DISMISSED  null     APPLIED, if it is reported again   no
  * </pre>
  *
@@ -58,6 +58,9 @@ public class Payment {
 
   /** The reason of an unapplied payment that belongs to somebody else on the same account. */
   public static final String OTHER_APPLICATION = "other-application";
+
+  /** The reason of an unapplied payment that names no order, or an unknown one. */
+  private static final String NO_ORDER = "order-not-found";
 
   /** The reason of a split's share, between its insert and being applied to its order. */
   public static final String SHARE = "split";
@@ -95,7 +98,9 @@ public class Payment {
   @Column(name = "split_id")
   private String splitId;
 
-  /** The provider's only tenant, if the payment was unapplied on arrival. Otherwise null. */
+  /**
+   * If it was unapplied on arrival: its recorder's tenant, or the provider's only one. May be null.
+   */
   private String tenant;
 
   @Enumerated(EnumType.STRING)
@@ -166,12 +171,19 @@ public class Payment {
     this.status = isApplied ? Status.APPLIED : Status.UNAPPLIED;
     this.orderId = isApplied ? fact.orderId() : null;
     this.intendedOrderId = fact.orderId();
-    this.confirmation = isApplied && !channel.isFromProvider() ? PaymentConfirmation.OPEN : null;
+    this.confirmation = !channel.isFromProvider() ? PaymentConfirmation.OPEN : null;
     this.amountMinor = fact.currency() == null ? null : fact.amountMinor();
     this.currency = fact.currency();
     this.reason = reason;
     this.door = channel;
     this.recordedAt = recordedAt;
+  }
+
+  /** Creates an unapplied payment that an operator records without an order. */
+  static Payment recordedWithoutOrder(PaymentFact fact) {
+    Payment row = new Payment(fact, NO_ORDER, Door.OPERATOR, StoredInstant.now());
+    row.id = fact.derivedId();
+    return row;
   }
 
   /** Creates a provider's further report under a reference that the receipt has, as unapplied. */

@@ -4,6 +4,8 @@ import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import jakarta.validation.groups.Default;
+import java.nio.charset.StandardCharsets;
+import java.util.UUID;
 import org.justonce.application.json.Currencies;
 import org.justonce.application.json.CurrencyCode;
 import org.justonce.application.json.Nfc;
@@ -44,6 +46,12 @@ public record PaymentFact(
   /** The same payment, naming no order. */
   public PaymentFact withoutOrder() {
     return new PaymentFact(provider, providerRef, null, amountMinor, currency);
+  }
+
+  /** The id of this payment if it is recorded without an order. It is known before an approval. */
+  public String derivedId() {
+    return UUID.nameUUIDFromBytes((provider + "\n" + providerRef).getBytes(StandardCharsets.UTF_8))
+        .toString();
   }
 
   /** The same reference and order with another amount. */

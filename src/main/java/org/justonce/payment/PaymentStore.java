@@ -132,6 +132,11 @@ public record PaymentStore(
         arrival.rawEvent());
   }
 
+  /** Inserts an operator's payment without an order; false if its reference is recorded. */
+  public boolean tryInsertRecorded(PaymentFact fact, String tenant) {
+    return tryInsert(Payment.recordedWithoutOrder(fact), tenant, null);
+  }
+
   /**
    * Inserts an event of which only the provider is known for sure. Each call inserts a row, because
    * without a reference a repeat cannot be recognised.

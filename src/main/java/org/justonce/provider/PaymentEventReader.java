@@ -8,12 +8,14 @@ import jakarta.json.JsonValue;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.justonce.application.BusinessTime;
 import org.justonce.application.json.Nfc;
 import org.justonce.application.json.RequestDocument;
 import org.justonce.application.json.TimestampField;
@@ -198,6 +200,16 @@ public final class PaymentEventReader {
   private static Optional<String> page(JsonObject event) {
     return Optional.ofNullable(Nfc.normalize(data(event).getString("paymentId", null)))
         .filter(id -> id.length() <= MAX_ID_LENGTH && StoredText.FORM.matcher(id).matches());
+  }
+
+  /** The business day of an event's {@code timestamp}; null if it has no usable one. */
+  public static LocalDate valueDate(String text) {
+    try {
+      Instant time = time(object(text), "timestamp");
+      return time == null || time.isBefore(Instant.EPOCH) ? null : BusinessTime.dayOf(time);
+    } catch (Unreadable e) {
+      return null;
+    }
   }
 
   /** The {@link #MADE_AT} of a readable event. */

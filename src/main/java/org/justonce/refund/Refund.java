@@ -50,6 +50,13 @@ public class Refund {
 
   public static final String FAILED_BY_OPERATOR = "operator";
 
+  /** What a provider's report has confirmed of an operator's record. */
+  public enum ReportedAs {
+    OF_THIS_PAYMENT,
+    /** The report has not named the payment, so that choice is still the operator's word. */
+    OF_ANY_PAYMENT
+  }
+
   @Id private String id;
 
   /** Null for the refund of a payment that belongs to no order. */
@@ -122,6 +129,19 @@ public class Refund {
 
   @Column(name = "end_note")
   private String endNote;
+
+  /** The provider that has sent the money, if an operator has named it; otherwise null. */
+  @Column(name = "sent_by")
+  private String sentBy;
+
+  /** The booked refund as which an operator has recorded this one; null for none. */
+  @Column(name = "reversal_id")
+  private String reversalId;
+
+  /** Null unless an operator has ended the refund, and a provider has reported it too. */
+  @Column(name = "reported_as")
+  @Enumerated(EnumType.STRING)
+  private ReportedAs reportedAs;
 
   /** For JPA. */
   protected Refund() {}
@@ -239,11 +259,57 @@ public class Refund {
   public void applyResult(PaymentReversalFact fact, Instant now) {
     if (status != RefundStatus.DONE || fact.reference().equals(Nfc.normalize(refundRef))) {
       recordRefundRef(fact.reference());
-      end(
-          fact.change().refundStatus(),
-          Objects.requireNonNullElse(fact.details().reason(), FAILED_BY_PROVIDER),
-          now);
+      endAsReported(fact, now);
     }
+  }
+
+  /** Takes the status of a provider's report, which confirms or overrules an operator's record. */
+  public void endAsReported(PaymentReversalFact fact, Instant now) {
+    String failureCode = Objects.requireNonNullElse(fact.details().reason(), FAILED_BY_PROVIDER);
+    end(fact.change().refundStatus(), failureCode, now);
+    reportedAs = endedBy == null ? null : ReportedAs.OF_THIS_PAYMENT;
+    sentBy = fact.payment().provider().equals(sentBy) ? sentBy : null;
+  }
+
+  /**
+   * Completes the refund on an operator's word.
+   *
+   * @param sender the provider that the operator has named; null for none
+   * @param report null unless a provider has reported the booked refund
+   */
+  public void recordAs(String bookedId, String sender, ReportedAs report, Instant now) {
+    end(RefundStatus.DONE, null, now);
+    reversalId = bookedId;
+    sentBy = sender;
+    reportedAs = report;
+  }
+
+  /** Fails the refund, and frees the provider's id, which may have been mistyped. */
+  public void takeBack(Decision decision) {
+    recordDecision(decision);
+    end(RefundStatus.FAILED, FAILED_BY_OPERATOR, StoredInstant.now());
+    refundRef = null;
+    sentBy = null;
+    reversalId = null;
+  }
+
+  public void confirm(ReportedAs report) {
+    reportedAs = report;
+  }
+
+  /** Whether only an operator says that the refund was made. */
+  public boolean isUnconfirmed() {
+    return status == RefundStatus.DONE && endedBy != null && reportedAs == null;
+  }
+
+  /** Whether a provider has reported the refund, but only an operator has named its payment. */
+  public boolean isPlacedByOperator() {
+    return status == RefundStatus.DONE && reportedAs == ReportedAs.OF_ANY_PAYMENT;
+  }
+
+  /** The provider that sends the money. */
+  public String sender() {
+    return Objects.requireNonNullElse(sentBy, provider);
   }
 
   /** Whether this may be a retry, with a new idempotency key, of a refund lost in a restore. */
@@ -309,11 +375,13 @@ public class Refund {
             isPending(),
             wasSent(),
             Nfc.normalize(refundRef),
-            requestedBy));
+            requestedBy,
+            sentBy,
+            reversalId));
   }
 
   public HistoryNote toHistoryNote(String type, Arrival arrival) {
-    return new HistoryNote(type, provider, refundRef, amountMinor, currency, failure, arrival);
+    return new HistoryNote(type, sender(), refundRef, amountMinor, currency, failure, arrival);
   }
 
   public boolean is(RefundStatus expected) {
@@ -348,6 +416,10 @@ public class Refund {
     return requestedAt;
   }
 
+  public Instant endedAt() {
+    return endedAt;
+  }
+
   public String orderId() {
     return orderId;
   }
@@ -369,6 +441,7 @@ public class Refund {
         provider,
         providerRef,
         refundRef,
+        sender(),
         failure,
         partOf,
         needsOperator(),

@@ -72,6 +72,24 @@ public record RefundStore(@LayersUnit EntityManager entityManager, Database data
         .findFirst();
   }
 
+  /**
+   * The payment on which an operator has recorded the reported refund. The report may name another,
+   * since its sender need not know the payment.
+   */
+  public Optional<String> paymentOfRecord(PaymentReversalFact fact) {
+    String sql =
+        """
+        SELECT r.payment_id FROM money_back b, refund r WHERE b.provider = ? AND b.kind = 'REFUND' AND b.back_ref = ?
+          AND r.reversal_id = b.id AND r.sent_by IS NOT NULL AND r.payment_id IS NOT NULL""";
+    return fact.change().isDispute()
+        ? Optional.empty()
+        : database
+            .readWithoutWaiting(
+                sql, row -> row.getString(1), fact.payment().provider(), fact.reference())
+            .stream()
+            .findFirst();
+  }
+
   /** Returns a page of refunds. A null status matches any. */
   public List<Refund> page(TenantScope tenant, RefundStatus status, TimeSlice slice, int limit) {
     database.limitStatements();

@@ -18,6 +18,8 @@ import org.justonce.payment.reversal.RefundStatus;
  * @param reference the shop's id of the refund
  * @param providerRef the provider's id of the refunded payment
  * @param refundRef the provider's id of the refund
+ * @param sentBy the provider that sends the money; the payment's, unless an operator has named
+ *     another
  * @param failure the code of the reason why the refund failed
  * @param partOf the id of the first refund of a request that spans several payments
  * @param needsOperator whether the refund stays pending until an operator records its result
@@ -35,6 +37,7 @@ public record RefundView(
     String provider,
     String providerRef,
     String refundRef,
+    String sentBy,
     String failure,
     String partOf,
     boolean needsOperator,
@@ -52,6 +55,7 @@ public record RefundView(
   public JsonObject jsonForOperators() {
     return JSON.createObjectBuilder(json())
         .add("askedBy", NullableText.of(requestedBy))
+        .add("sentBy", sentBy)
         .add("endedBy", NullableText.of(endedBy))
         .add("note", NullableText.of(note))
         .build();

@@ -3,10 +3,12 @@ package org.justonce.correction;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.justonce.security.TestedCaller.runAs;
 
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -14,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.admin.MarkOrderPaid;
+import org.justonce.admin.ResolvePayment;
 import org.justonce.admin.approval.Approval;
 import org.justonce.admin.approval.TestedApprovalServices;
 import org.justonce.order.MoneyFixture;
@@ -22,9 +25,11 @@ import org.justonce.order.plan.MoneyAtRisk;
 import org.justonce.order.plan.OrderEffect;
 import org.justonce.payment.AmountRule;
 import org.justonce.payment.PaymentFact;
+import org.justonce.payment.ResolutionAction;
 import org.justonce.payment.receipt.Receipt;
 import org.justonce.payment.reversal.PaymentReversalFact.Change;
 import org.justonce.refund.RefundOrder;
+import org.justonce.refund.RefundRecord;
 import org.justonce.security.ApiClient;
 import org.justonce.security.Roles;
 
@@ -189,7 +194,7 @@ class ApprovedPlansTest extends MoneyFixture {
     tryApply(transfer("tx", order, 450), order, AmountRule.ACCEPT_DIFFERENCE);
     report(Change.DISPUTE_LOST, "dp", null, 450);
 
-    assertThat(submit(new Correction.WriteOff(order))).isPresent();
+    assertThat(submit(new Correction.WriteOff(order, false))).isPresent();
   }
 
   @ParameterizedTest
@@ -217,7 +222,7 @@ class ApprovedPlansTest extends MoneyFixture {
         List.<Correction>of(
             new Correction.Merge(payment, transfer("second", order, 40)),
             new Correction.Move(payment, null, AmountRule.MUST_FIT),
-            new Correction.WriteOff(order))) {
+            new Correction.WriteOff(order, false))) {
       assertThat(runAs(stranger, () -> gate.dualControl().correct(correction, DECISION)).approval())
           .isEmpty();
       assertThat(books(order)).isEqualTo("OPEN paid 80 due 20");
@@ -268,6 +273,85 @@ class ApprovedPlansTest extends MoneyFixture {
                     .approval()
                     .isPresent())
         .containsExactly(false, true);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, APPROVED", "true, FAILED"})
+  void aRefundThatIsPendingAtTheProviderCountsLikeOneThatHasSucceeded(
+      boolean isStrict, Approval.Status expected) {
+    gate =
+        TestedApprovalServices.of(
+            shop.services, shop.providers, shop.onDemandLookups, "5 EUR", null, isStrict);
+    String order = invoice(2000);
+    transfer("tx", order, 2000);
+    RefundOrder refund = new RefundOrder(600, "broken", "R-1", List.of());
+    Approval request =
+        runAs(finance("ann"), () -> gate.dualControl().refund(order, refund))
+            .approval()
+            .orElseThrow();
+
+    report(Change.REFUND_PENDING, "re", null, 600);
+
+    assertThat(shop.services.queries.pendingRefundMinor(order)).isEqualTo(600);
+    assertThat(approve(request)).isEqualTo(expected);
+  }
+
+  @Test
+  void recordedRefundsAndTakingThemBackAddUpTowardsTheThreshold() {
+    String order = invoice(2000);
+    String payment = transfer("tx", order, 2000);
+    Function<String, Optional<Approval>> record =
+        reference -> {
+          RefundRecord refund =
+              new RefundRecord(
+                  RefundRecord.Outcome.DONE, "house", reference, 300L, LocalDate.EPOCH, false);
+          ResolvePayment command =
+              new ResolvePayment(
+                  ResolutionAction.REFUND,
+                  null,
+                  null,
+                  AmountRule.MUST_FIT,
+                  List.of(),
+                  refund,
+                  DECISION);
+          return runAs(finance("ann"), () -> gate.dualControl().resolve(payment, command))
+              .approval();
+        };
+
+    assertThat(record.apply("T-1")).isEmpty();
+    assertThat(approve(record.apply("T-2").orElseThrow())).isEqualTo(Approval.Status.APPROVED);
+    assertThat(books(order)).isEqualTo("PAID paid 2000 refunded 600");
+
+    RefundRecord takeBack = new RefundRecord(RefundRecord.Outcome.TAKEN_BACK, null);
+    Approval request =
+        runAs(
+                finance("ann"),
+                () -> gate.dualControl().resolveRefund(refundIds().get(0), takeBack, DECISION))
+            .approval()
+            .orElseThrow();
+    assertThat(approve(request)).isEqualTo(Approval.Status.APPROVED);
+    assertThat(books(order)).isEqualTo("PAID paid 2000 refunded 300");
+  }
+
+  @Test
+  void aPaymentWithoutAnOrderAndAnUncollectableInvoiceWaitForApproval() {
+    MarkOrderPaid payment =
+        new MarkOrderPaid(
+            new PaymentFact(BANK, "tx", null, 501, "EUR"), AmountRule.MUST_FIT, DECISION);
+    Approval ofPayment =
+        runAs(finance("ann"), () -> gate.dualControl().recordPayment(payment))
+            .approval()
+            .orElseThrow();
+    String order = invoice(501);
+    Approval ofInvoice = submit(new Correction.WriteOff(order, true)).orElseThrow();
+    assertThat(waitingAmounts()).isEmpty();
+
+    assertThat(List.of(ofPayment, ofInvoice))
+        .map(this::approve)
+        .containsOnly(Approval.Status.APPROVED);
+
+    assertThat(paymentId("tx")).isEqualTo(ofPayment.request().targetId());
+    assertThat(books(order)).isEqualTo("CANCELLED writtenOff 501");
   }
 
   private static ApiClient finance(String name) {

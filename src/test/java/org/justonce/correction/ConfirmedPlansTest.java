@@ -105,7 +105,7 @@ class ConfirmedPlansTest extends MoneyFixture {
   void aConfirmationDoesNotCoverAPlanThatHasChanged() {
     String order = invoice(100, true);
     transfer("first", order, 20);
-    Command writeOff = correction(new Correction.WriteOff(order));
+    Command writeOff = correction(new Correction.WriteOff(order, false));
     PlanPreview shown = plan(writeOff);
     transfer("second", order, 30);
 

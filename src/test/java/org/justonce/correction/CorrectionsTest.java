@@ -54,7 +54,7 @@ class CorrectionsTest extends MoneyFixture {
   @Test
   void aWriteOffSettlesAPartlyPaidOrderOnly() {
     String order = invoice(100, true);
-    Correction writeOff = new Correction.WriteOff(order);
+    Correction writeOff = new Correction.WriteOff(order, false);
     assertThat(correct(writeOff)).isEqualTo("order-state-conflict");
     transfer("tx", order, 70);
 

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import jakarta.json.JsonObject;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -18,6 +21,7 @@ import org.justonce.correction.Correction;
 import org.justonce.correction.CorrectionResult;
 import org.justonce.correction.PaymentShare;
 import org.justonce.correction.ResolutionResult;
+import org.justonce.order.plan.Plan;
 import org.justonce.payment.AmountRule;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Decision;
@@ -25,11 +29,13 @@ import org.justonce.payment.PaymentFact;
 import org.justonce.payment.receipt.Receipt;
 import org.justonce.payment.reversal.PaymentReversalFact;
 import org.justonce.payment.reversal.PaymentReversalFact.Change;
+import org.justonce.platform.Identifiers;
 import org.justonce.platform.Migrated;
 import org.justonce.platform.OnEachDatabase;
 import org.justonce.platform.VirtualClock;
 import org.justonce.provider.generic.GenericAccount;
 import org.justonce.provider.reconcile.TestedShop;
+import org.justonce.refund.RefundRecord;
 import org.justonce.refund.RefundResult;
 import org.justonce.refund.booking.PaymentReversalResult;
 
@@ -142,6 +148,51 @@ public abstract class MoneyFixture {
     return result instanceof CorrectionResult.Refused refused
         ? refused.refusal().problem().code()
         : ((CorrectionResult.Corrected) result).isRepeat() ? "repeated" : "done";
+  }
+
+  /** Delivers a provider's webhook about euros. The further fields are JSON with single quotes. */
+  protected void webhook(String provider, String type, Instant timestamp, String fields) {
+    String time = timestamp == null ? "" : "'timestamp':'" + timestamp + "',";
+    String body =
+        "{'type':'payment.%s',%s'data':{'currency':'EUR',%s}}".formatted(type, time, fields);
+    shop.deliver(provider, new GenericAccount.Event(Identifiers.next(), TestedOrders.json(body)));
+  }
+
+  /** Records a refund of a payment, and returns "done", "repeated" or the problem's code. */
+  protected String recordRefund(
+      String payment, String provider, String refundRef, Long amount, LocalDate day) {
+    RefundRecord record =
+        new RefundRecord(RefundRecord.Outcome.DONE, provider, refundRef, amount, day, false);
+    return outcomeOf(() -> shop.services.recordedRefunds.planOfPayment(payment, record, DECISION));
+  }
+
+  protected String recordResult(String refundId, RefundRecord record) {
+    return outcomeOf(() -> shop.services.recordedRefunds.planResult(refundId, record, DECISION));
+  }
+
+  protected String takeBack(String refundId) {
+    return recordResult(refundId, new RefundRecord(RefundRecord.Outcome.TAKEN_BACK, null));
+  }
+
+  protected String outcomeOf(Supplier<Plan<RefundResult>> planner) {
+    RefundResult result = shop.services.transactions.commit(() -> planner.get().execute());
+    return result instanceof RefundResult.Refused refused
+        ? refused.refusal().problem().code()
+        : result instanceof RefundResult.Repeated ? "repeated" : "done";
+  }
+
+  /** The ids of the requested and recorded refunds, oldest first. */
+  protected List<String> refundIds() {
+    return shop.services.queryStrings("SELECT id FROM refund ORDER BY asked_at, id");
+  }
+
+  /** Records a payment at the bank without an order. The tenant is the operator's, or null. */
+  protected ResolutionResult recordPayment(
+      String reference, long amount, String tenant, LocalDate day) {
+    PaymentFact fact = new PaymentFact(BANK, reference, null, amount, "EUR");
+    Arrival arrival = Arrival.byOperator(DECISION).withValueDate(day);
+    return shop.services.transactions.commit(
+        () -> shop.services.recordedPayments.plan(fact, tenant, arrival).execute());
   }
 
   protected boolean tryApply(String payment, String order, AmountRule rule) {

@@ -25,7 +25,9 @@ import org.justonce.platform.TestDatabase;
 class OrderMappingsTest {
 
   /** Only the expiry jobs use these fields, so {@link OrderReader} leaves them out. */
-  private static final String[] UNREAD_FIELDS = {"deadlines.overdueAt", "deadlines.heldUntil"};
+  private static final String[] UNREAD_FIELDS = {
+    "balance.dueAgainUntil", "deadlines.overdueAt", "deadlines.heldUntil"
+  };
 
   private TestDatabase database;
   private TestedOrders shop;

@@ -20,6 +20,7 @@ import org.justonce.correction.CorrectionService;
 import org.justonce.correction.PaymentMerges;
 import org.justonce.correction.PaymentResolutionService;
 import org.justonce.correction.PaymentSplitService;
+import org.justonce.correction.RecordedPayments;
 import org.justonce.endpoint.TestWebhookQueues;
 import org.justonce.it.rig.JsonText;
 import org.justonce.messaging.TestedMessaging;
@@ -43,7 +44,9 @@ import org.justonce.platform.TestDatabase;
 import org.justonce.platform.Transactions;
 import org.justonce.refund.RefundStore;
 import org.justonce.refund.booking.PaymentReversalService;
+import org.justonce.refund.booking.RecordedRefunds;
 import org.justonce.refund.booking.RefundOutcomeService;
+import org.justonce.refund.booking.RefundResults;
 import org.justonce.refund.request.RefundService;
 import org.justonce.refund.request.UnappliedRefundService;
 import org.justonce.upgrade.JournalCatchUp;
@@ -75,6 +78,8 @@ public final class TestedOrders {
   public final PaymentQueries paymentQueries;
   public final RefundService refunds;
   public final RefundOutcomeService refundOutcomes;
+  public final RecordedRefunds recordedRefunds;
+  public final RecordedPayments recordedPayments;
   public final UnappliedPayments unappliedPayments;
   public final UnappliedRefundService unappliedRefunds;
   public final PaymentResolutionService resolutions;
@@ -194,11 +199,25 @@ public final class TestedOrders {
     reversals =
         new PaymentReversalService(
             store, payments, locks, bookkeeper, reversalStore, refundStore, history, database);
+    RefundResults results =
+        new RefundResults(store, locks, bookkeeper, reversalStore, refundStore, history, database);
+    recordedRefunds =
+        new RecordedRefunds(
+            store,
+            payments,
+            receipts,
+            locks,
+            bookkeeper,
+            reversalStore,
+            refundStore,
+            results,
+            tenants);
+    recordedPayments = new RecordedPayments(store, payments, receipts, locks, bookkeeper, tenants);
     refundOutcomes =
         transactions.proxyOf(
             RefundOutcomeService.class,
             new RefundOutcomeService(
-                store, receipts, locks, bookkeeper, reversalStore, refundStore, history, database));
+                store, receipts, reversalStore, refundStore, results, database));
     metadataErasure =
         transactions.proxyOf(MetadataErasure.class, new MetadataErasure(store, database));
     splits = new PaymentSplitService(store, payments, locks, allocations, bookkeeper);
@@ -238,7 +257,7 @@ public final class TestedOrders {
         transactions.proxyOf(
             UngatedCommands.class,
             new UngatedCommands(
-                resolutions, splits, unappliedRefunds, refundOutcomes, corrections));
+                resolutions, splits, unappliedRefunds, recordedRefunds, corrections));
   }
 
   /** Creates a product that costs 100 minor units of EUR, and returns its SKU. */

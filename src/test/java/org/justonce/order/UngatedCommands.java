@@ -15,8 +15,9 @@ import org.justonce.correction.ResolutionResult;
 import org.justonce.payment.AmountRule;
 import org.justonce.payment.Decision;
 import org.justonce.payment.ResolutionAction;
+import org.justonce.refund.RefundRecord;
 import org.justonce.refund.RefundResult;
-import org.justonce.refund.booking.RefundOutcomeService;
+import org.justonce.refund.booking.RecordedRefunds;
 import org.justonce.refund.request.UnappliedRefundService;
 
 /** Plans and executes operators' commands in one transaction, without the approval gate. */
@@ -26,7 +27,7 @@ public class UngatedCommands {
   private PaymentResolutionService resolutions;
   private PaymentSplitService splits;
   private UnappliedRefundService unappliedPayments;
-  private RefundOutcomeService refundOutcomes;
+  private RecordedRefunds recordedRefunds;
   private CorrectionService corrections;
 
   /** For the container. */
@@ -37,17 +38,22 @@ public class UngatedCommands {
       PaymentResolutionService resolutions,
       PaymentSplitService splits,
       UnappliedRefundService unappliedPayments,
-      RefundOutcomeService refundOutcomes,
+      RecordedRefunds recordedRefunds,
       CorrectionService corrections) {
     this.resolutions = resolutions;
     this.splits = splits;
     this.unappliedPayments = unappliedPayments;
-    this.refundOutcomes = refundOutcomes;
+    this.recordedRefunds = recordedRefunds;
     this.corrections = corrections;
   }
 
   public static AmountRule ruleOf(boolean acceptsDifference) {
     return acceptsDifference ? AmountRule.ACCEPT_DIFFERENCE : AmountRule.MUST_FIT;
+  }
+
+  public static RefundRecord recordOf(boolean isRefunded, String refundRef) {
+    return new RefundRecord(
+        isRefunded ? RefundRecord.Outcome.DONE : RefundRecord.Outcome.FAILED, refundRef);
   }
 
   public ResolutionResult apply(
@@ -79,7 +85,9 @@ public class UngatedCommands {
 
   public RefundResult resolveRefund(
       String refundId, boolean isRefunded, String refundRef, Decision decision) {
-    return refundOutcomes.planResolution(refundId, isRefunded, refundRef, decision).execute();
+    return recordedRefunds
+        .planResult(refundId, recordOf(isRefunded, refundRef), decision)
+        .execute();
   }
 
   public CorrectionResult correct(Correction correction, Decision decision) {

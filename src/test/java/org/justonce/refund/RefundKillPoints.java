@@ -7,15 +7,13 @@ import jakarta.inject.Inject;
 import jakarta.interceptor.Interceptor;
 import jakarta.transaction.Transactional;
 import org.justonce.it.archive.campaign.KillPoint;
-import org.justonce.order.OrderHistory;
 import org.justonce.order.OrderStore;
-import org.justonce.order.ReceiptBookkeeper;
-import org.justonce.order.ReceiptLocks;
 import org.justonce.payment.receipt.ReceiptStore;
 import org.justonce.payment.reversal.PaymentReversalStore;
 import org.justonce.payment.reversal.RefundStatus;
 import org.justonce.platform.Database;
 import org.justonce.refund.booking.RefundOutcomeService;
+import org.justonce.refund.booking.RefundResults;
 
 /** Adds points to {@link RefundOutcomeService} at which a crash test can kill the server. */
 @Alternative
@@ -30,13 +28,11 @@ public class RefundKillPoints extends RefundOutcomeService {
   RefundKillPoints(
       OrderStore orders,
       ReceiptStore receipts,
-      ReceiptLocks locks,
-      ReceiptBookkeeper bookkeeper,
       PaymentReversalStore reversalStore,
       RefundStore refunds,
-      OrderHistory history,
+      RefundResults results,
       Database database) {
-    super(orders, receipts, locks, bookkeeper, reversalStore, refunds, history, database);
+    super(orders, receipts, reversalStore, refunds, results, database);
   }
 
   @Override

@@ -76,7 +76,7 @@ record CorrectionActions(SimulationState state, Operators operators) {
                           .map(report -> new Correction.Merge(report, claim)));
       case 2 ->
           pickId("customer_order WHERE paid_minor IS NOT NULL OR lost_minor > 0")
-              .map(Correction.WriteOff::new);
+              .map(order -> new Correction.WriteOff(order, false));
       default ->
           pickId("money_back WHERE unassigned_minor IS NOT NULL").flatMap(this::randomAssignment);
     };

@@ -73,6 +73,7 @@ final class MoneyMethods {
           "Allocations",
           "UnconfirmedPayments",
           "ReceiptStore",
+          "RefundResults",
           "RefundStore",
           "OrderHistory",
           "OrderStore",
@@ -81,6 +82,12 @@ final class MoneyMethods {
           "ReceiptBookkeeper",
           "ReceiptLocks",
           "Reservations");
+
+  /**
+   * The commands for money that moves without Justonce, which {@code MoneyOracleTest} simulates.
+   */
+  static final Set<String> IN_MONEY_ORACLE =
+      Set.of("DualControl.recordPayment", "RecordedPayments.plan", "RecordedRefunds.planOfPayment");
 
   private static final List<String> BEAN_ANNOTATIONS =
       List.of("Stateless", "Singleton", "ApplicationScoped", "RequestScoped", "NodeSingleton");

@@ -135,7 +135,10 @@ final class Operators {
                           () ->
                               approvalServices
                                   .dualControl()
-                                  .resolveRefund(id, isRefunded, null, decisionBy(operator))));
+                                  .resolveRefund(
+                                      id,
+                                      UngatedCommands.recordOf(isRefunded, null),
+                                      decisionBy(operator))));
               decidedRefunds.forEach(
                   refund -> state.knownFacts.manualRefundOutcomes.put(id, isRefunded));
               recordRefunds(operator, decidedRefunds);

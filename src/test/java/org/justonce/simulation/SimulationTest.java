@@ -104,6 +104,7 @@ class SimulationTest {
     assertThat(moneyMethods())
         .as("methods that move money: make each an action, or declare it harmless in MoneyMethods")
         .filteredOn(method -> !MoneyMethods.BEHIND_SERVICES.contains(method.split("\\.", 2)[0]))
+        .filteredOn(method -> !MoneyMethods.IN_MONEY_ORACLE.contains(method))
         .isSubsetOf(calledMethods);
   }
 

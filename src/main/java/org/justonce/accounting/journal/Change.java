@@ -5,8 +5,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The part of a journal entry that follows from the difference between two balances. */
-record Change(EntryKind kind, Position position, long amountMinor) {
+/**
+ * The part of a journal entry that follows from the difference between two balances.
+ *
+ * @param isUncaptured whether it has the category {@link EntryCategory#NOT_CAPTURED}
+ */
+record Change(EntryKind kind, Position position, long amountMinor, boolean isUncaptured) {
+
+  Change(EntryKind kind, Position position, long amountMinor) {
+    this(kind, position, amountMinor, false);
+  }
 
   /**
    * Returns the changes that lead from one balance to the other. An amount that only passes from

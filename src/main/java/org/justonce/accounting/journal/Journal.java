@@ -6,6 +6,7 @@ import static org.justonce.payment.JournalMarks.PAYMENT;
 import java.sql.Date;
 import java.sql.Timestamp;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -15,7 +16,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.justonce.application.BusinessTime;
 import org.justonce.payment.Arrival;
+import org.justonce.payment.Door;
 import org.justonce.payment.Payment;
 import org.justonce.payment.receipt.LockedReceipt;
 import org.justonce.payment.receipt.Receipt;
@@ -36,8 +39,8 @@ import org.justonce.platform.StoredInstant;
 public record Journal(Database database) {
 
   private static final String INSERT =
-      "INSERT INTO journal_entry (id, booked_at, value_date, kind, amount_minor, channel, decided_by, %s) VALUES (%s)"
-          .formatted(Position.COLUMNS, placeholders(17));
+      "INSERT INTO journal_entry (id, booked_at, value_date, kind, amount_minor, channel, decided_by, is_uncaptured, %s) VALUES (%s)"
+          .formatted(Position.COLUMNS, placeholders(18));
 
   /**
    * The entry of a new payment that pays one order, and has changed nothing else. The caller runs
@@ -73,10 +76,11 @@ public record Journal(Database database) {
         MONEY_BACK.mark(
             database, receipt.reversals().stream().map(Reversal::id).toList(), "1 = 1"));
 
-    Map<Position, Long> before = balanceOf(sourceIds);
+    List<JournalEntry> earlier = entriesOf(sourceIds);
+    Map<Position, Long> before = balanceOf(earlier);
     List<TargetAmount> after = ReceiptTargets.of(database, locked, arrival).all(before, changedIds);
     Predicate<TargetAmount> stillExists = each -> sourceIds.contains(each.position().sourceId());
-    record(before, after.stream().filter(stillExists).toList(), arrival);
+    record(earlier, after.stream().filter(stillExists).toList(), arrival);
     recordWriteOffs(receipt, before.keySet().stream().map(Position::orderId), arrival);
   }
 
@@ -92,7 +96,7 @@ public record Journal(Database database) {
       boolean isOld = writeOff.isFirst() && arrival.door() == null;
       Optional<ReceiptPart> payment = receipt.allocationOf(writeOff.orderId()).filter(any -> isOld);
       Instant at = payment.map(ReceiptPart::appliedAt).orElseGet(StoredInstant::now);
-      append(List.of(entry(writeOff.change(), at, arrival)));
+      append(writeOff.changes().stream().map(each -> entry(each, at, arrival)).toList());
     }
   }
 
@@ -103,25 +107,60 @@ public record Journal(Database database) {
   public void recordUnlinkedReversal(String reversalId, Arrival arrival) {
     List<String> ids = List.of(reversalId);
     if (!MONEY_BACK.mark(database, ids, "payment_id IS NULL").isEmpty()) {
-      record(balanceOf(ids), new ReversalRows(database).targetOf(reversalId, arrival), arrival);
+      record(entriesOf(ids), new ReversalRows(database).targetOf(reversalId, arrival), arrival);
     }
   }
 
   /** Reverses the entries of a refund or dispute that the caller has deleted. */
   public void recordDeletedReversal(String reversalId, Arrival arrival) {
-    record(balanceOf(List.of(reversalId)), List.of(), arrival);
+    record(entriesOf(List.of(reversalId)), List.of(), arrival);
   }
 
   /** Records a change of the amount that an order has written off. */
   public void recordWriteOff(String orderId, Arrival arrival) {
     for (WriteOffDifference writeOff : WriteOffDifference.lockAndRead(database, List.of(orderId))) {
-      append(List.of(entry(writeOff.change(), StoredInstant.now(), arrival)));
+      append(
+          writeOff.changes().stream()
+              .map(each -> entry(each, StoredInstant.now(), arrival))
+              .toList());
     }
+  }
+
+  /**
+   * Gives a payment or refund that a shop or an operator has recorded the value date of the
+   * provider's report that confirms it. Each of its entries with another day gets a pair of
+   * allocations, which add up to zero. Call it once for a record.
+   */
+  public void correctValueDate(String sourceId, Arrival report) {
+    LocalDate day = report.valueDate();
+    if (day == null || day.isAfter(BusinessTime.today())) {
+      return;
+    }
+    Instant now = StoredInstant.now();
+    List<SqlChange> pairs = new ArrayList<>();
+    for (JournalEntry old : entriesOf(List.of(sourceId))) {
+      if (old.kind() != EntryKind.ALLOCATION && !old.movedOn().equals(day)) {
+        Change out = new Change(EntryKind.ALLOCATION, old.position(), -old.amountMinor());
+        pairs.add(entry(out, now, report.withValueDate(old.movedOn())));
+        pairs.add(entry(new Change(out.kind(), out.position(), old.amountMinor()), now, report));
+      }
+    }
+    append(pairs);
+  }
+
+  /** The day on which a payment's money moved, as its first entry says; null if it has none. */
+  public LocalDate valueDateOf(String paymentId) {
+    return entriesOf(List.of(paymentId)).stream()
+        .findFirst()
+        .map(JournalEntry::movedOn)
+        .orElse(null);
   }
 
   /** Returns the orders that these payments have ever paid. An id may occur several times. */
   public Stream<String> orderIdsOf(List<String> paymentIds) {
-    return balanceOf(paymentIds).keySet().stream().map(Position::orderId).filter(Objects::nonNull);
+    return entriesOf(paymentIds).stream()
+        .map(entry -> entry.position().orderId())
+        .filter(Objects::nonNull);
   }
 
   /**
@@ -129,7 +168,8 @@ public record Journal(Database database) {
    * payment, refund or dispute has the time and channel of its report. All others have those of
    * this change.
    */
-  private void record(Map<Position, Long> before, List<TargetAmount> targets, Arrival arrival) {
+  private void record(List<JournalEntry> earlier, List<TargetAmount> targets, Arrival arrival) {
+    Map<Position, Long> before = balanceOf(earlier);
     Map<Position, Long> after = new LinkedHashMap<>();
     Map<Position, TargetAmount> newSources = new LinkedHashMap<>();
     for (TargetAmount target : targets) {
@@ -141,25 +181,27 @@ public record Journal(Database database) {
     }
     Instant now = StoredInstant.now();
     List<SqlChange> entries = new ArrayList<>();
-    for (Change change : Change.between(before, after)) {
+    ValueDates valueDates = new ValueDates(earlier, Change.between(before, after), arrival);
+    for (Change change : valueDates.changes()) {
       TargetAmount first = newSources.get(change.position());
       entries.add(
           first == null || change.kind() == EntryKind.ALLOCATION
-              ? entry(change, now, arrival)
+              ? entry(change, now, arrival.withValueDate(valueDates.of(change)))
               : entry(change, first.since(), first.origin()));
     }
     append(entries);
   }
 
-  private Map<Position, Long> balanceOf(List<String> sourceIds) {
+  private List<JournalEntry> entriesOf(List<String> sourceIds) {
+    String condition =
+        " WHERE source_id IN (%s) ORDER BY id".formatted(placeholders(sourceIds.size()));
+    return database.readWithoutWaiting(
+        JournalEntry.SELECT + condition, JournalEntry::read, sourceIds.toArray());
+  }
+
+  private static Map<Position, Long> balanceOf(List<JournalEntry> entries) {
     Map<Position, Long> balance = new LinkedHashMap<>();
-    database
-        .readWithoutWaiting(
-            "SELECT id, amount_minor, %s FROM journal_entry WHERE source_id IN (%s) ORDER BY id"
-                .formatted(Position.COLUMNS, placeholders(sourceIds.size())),
-            row -> Map.entry(Position.read(row), row.getLong("amount_minor")),
-            sourceIds.toArray())
-        .forEach(entry -> balance.merge(entry.getKey(), entry.getValue(), Math::addExact));
+    entries.forEach(entry -> balance.merge(entry.position(), entry.amountMinor(), Math::addExact));
     return balance;
   }
 
@@ -170,16 +212,22 @@ public record Journal(Database database) {
   }
 
   private static SqlChange entry(Change change, Instant at, Arrival arrival) {
+    LocalDate day = arrival.valueDate();
+    // A later day comes from a wrong clock. The booking's own day is shown only for an operator's
+    // payment.
+    boolean isEntered = arrival.door() == Door.OPERATOR && change.kind() == EntryKind.PAYMENT;
+    boolean hasValueDate = day != null && (isEntered || day.isBefore(BusinessTime.dayOf(at)));
     List<Object> values = new ArrayList<>();
     Collections.addAll(
         values,
         Identifiers.next(),
         Timestamp.from(at),
-        arrival.valueDate() == null ? null : Date.valueOf(arrival.valueDate()),
+        hasValueDate ? Date.valueOf(day) : null,
         change.kind().name(),
         change.amountMinor(),
         Objects.toString(arrival.door(), null),
-        arrival.actor());
+        arrival.actor(),
+        change.isUncaptured() ? 1 : null);
     values.addAll(change.position().values());
     return new SqlChange(INSERT, values);
   }

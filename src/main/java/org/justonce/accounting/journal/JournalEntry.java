@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Objects;
+import org.justonce.application.BusinessTime;
 import org.justonce.application.json.NullableText;
 import org.justonce.platform.StoredInstant;
 
@@ -31,10 +32,11 @@ public record JournalEntry(
     long amountMinor,
     long writtenOffMinor,
     String channel,
-    String decidedBy) {
+    String decidedBy,
+    EntryCategory category) {
 
   static final String SELECT =
-      "SELECT id, entry_number, booking_day, booked_at, value_date, kind, amount_minor, channel, decided_by, %s FROM journal_entry"
+      "SELECT id, entry_number, booking_day, booked_at, value_date, kind, amount_minor, channel, decided_by, is_uncaptured, %s FROM journal_entry"
           .formatted(Position.COLUMNS);
 
   static JournalEntry read(ResultSet row) throws SQLException {
@@ -50,7 +52,13 @@ public record JournalEntry(
         kind == EntryKind.WRITE_OFF ? 0 : minor,
         kind == EntryKind.WRITE_OFF ? minor : 0,
         row.getString("channel"),
-        row.getString("decided_by"));
+        row.getString("decided_by"),
+        EntryCategory.of(row));
+  }
+
+  /** The value date, or else the day of the booking. */
+  LocalDate movedOn() {
+    return valueDate == null ? BusinessTime.dayOf(bookedAt) : valueDate;
   }
 
   public JsonObject json() {
@@ -73,6 +81,7 @@ public record JournalEntry(
         .add("tenant", NullableText.of(position.tenant()))
         .add("channel", NullableText.of(channel))
         .add("decidedBy", NullableText.of(decidedBy))
+        .add("category", category.name())
         .build();
   }
 }

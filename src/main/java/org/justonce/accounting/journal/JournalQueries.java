@@ -23,6 +23,7 @@ import org.justonce.platform.Database;
 import org.justonce.platform.ListQuery;
 import org.justonce.platform.Log;
 import org.justonce.platform.ProblemException;
+import org.justonce.platform.SqlQuery;
 import org.justonce.platform.StoredInstant;
 import org.justonce.recovery.Recovery;
 
@@ -130,10 +131,22 @@ public class JournalQueries {
   /** Returns the first entries of the range that match its selection, in the order of posting. */
   public List<JournalEntry> page(JournalRange range, int limit) {
     database.limitStatements();
+    // No number is null here, but only the index of unallocated entries is sorted that way.
+    // PostgreSQL would otherwise read all refunds to find a tenant's few unallocated entries.
+    boolean isUnallocated = Boolean.FALSE.equals(range.selection().isAllocated());
+    return matching(JournalEntry.SELECT, range)
+        .orderBy(isUnallocated ? "entry_number NULLS FIRST" : "entry_number")
+        .rows(database, JournalEntry::read, limit);
+  }
+
+  private static ListQuery matching(String select, JournalRange range) {
     JournalSelection selection = range.selection();
     boolean isUnallocated = Boolean.FALSE.equals(selection.isAllocated());
     boolean isOtherKind = selection.kind() != null && selection.kind() != EntryKind.PAYMENT;
-    return new ListQuery(JournalEntry.SELECT)
+    return new ListQuery(select)
+        .and(selection.category() == null ? null : selection.category().condition)
+        .and("value_date >= ?", Optional.ofNullable(selection.valueFrom()).map(Date::valueOf))
+        .and("value_date <= ?", Optional.ofNullable(selection.valueTo()).map(Date::valueOf))
         .and("entry_number >= ?", range.firstNumber())
         .and("entry_number <= ?", range.lastNumber())
         .and("tenant = ?", selection.tenant().singleTenant())
@@ -145,11 +158,38 @@ public class JournalQueries {
         .and(
             Boolean.TRUE.equals(selection.isAllocated())
                 ? "order_id IS NOT NULL AND kind <> 'WRITE_OFF'"
-                : null)
-        // No number is null here, but only the index of unallocated entries is sorted that way.
-        // PostgreSQL would otherwise read all refunds to find a tenant's few unallocated entries.
-        .orderBy(isUnallocated ? "entry_number NULLS FIRST" : "entry_number")
-        .rows(database, JournalEntry::read, limit);
+                : null);
+  }
+
+  /** Returns the period's statement in each currency. */
+  public List<Statement> statements(ReportPeriod period) {
+    database.limitStatements();
+    List<JournalTotal> totals = totals(period);
+    for (StatementFigure figure : StatementFigure.SUMMED_FROM_ENTRIES) {
+      JournalSelection selection =
+          JournalSelection.read(figure.parameters(period)::get, period.tenant());
+      String select =
+          "SELECT currency, provider, SUM(CAST(amount_minor AS DECIMAL(31))) FROM journal_entry";
+      // The query has no method for groups, so its last condition carries them.
+      String last =
+          "kind %s 'WRITE_OFF' GROUP BY currency, provider"
+              .formatted(selection.kind() == null ? "<>" : "=");
+      SqlQuery.RowReader<JournalTotal> reader =
+          row ->
+              new JournalTotal(
+                  null,
+                  row.getString(1),
+                  row.getString(2),
+                  null,
+                  false,
+                  row.getBigDecimal(3).toBigInteger(),
+                  figure);
+      totals.addAll(
+          matching(select, postedRange(selection))
+              .and(last)
+              .rows(database, reader, Integer.MAX_VALUE));
+    }
+    return Statement.byCurrency(totals);
   }
 
   /** Returns the totals of each day of the period, and those of the unallocated money before it. */
@@ -180,7 +220,8 @@ public class JournalQueries {
         row.getString(3).isEmpty() ? null : row.getString(3),
         EntryKind.valueOf(row.getString(4)),
         row.getInt(5) == 1,
-        row.getBigDecimal(6).toBigInteger());
+        row.getBigDecimal(6).toBigInteger(),
+        null);
   }
 
   /**

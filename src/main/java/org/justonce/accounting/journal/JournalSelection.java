@@ -2,6 +2,7 @@ package org.justonce.accounting.journal;
 
 import java.time.LocalDate;
 import java.util.Locale;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.justonce.accounting.report.ReportPeriod;
 import org.justonce.application.TenantScope;
@@ -11,6 +12,7 @@ import org.justonce.application.paging.QueryParameter;
  * Selects journal entries. A null field selects all.
  *
  * @param isAllocated whether the entries belong to an order
+ * @param valueFrom the first value date; entries without one are left out, as with {@code valueTo}
  */
 public record JournalSelection(
     LocalDate from,
@@ -20,41 +22,60 @@ public record JournalSelection(
     String currency,
     EntryKind kind,
     Boolean isAllocated,
+    EntryCategory category,
+    LocalDate valueFrom,
+    LocalDate valueTo,
     JournalCursor after) {
 
   public static JournalSelection of(ReportPeriod days) {
     return new JournalSelection(
-        days.from(), days.to(), days.tenant(), null, null, null, null, null);
+        days.from(), days.to(), days.tenant(), null, null, null, null, null, null, null, null);
   }
 
   JournalSelection withDefaultEnd(LocalDate day) {
     return new JournalSelection(
-        from, to == null ? day : to, tenant, provider, currency, kind, isAllocated, after);
+        from,
+        to == null ? day : to,
+        tenant,
+        provider,
+        currency,
+        kind,
+        isAllocated,
+        category,
+        valueFrom,
+        valueTo,
+        after);
   }
 
   /**
    * Reads the query parameters of a list. The days are those of {@link ReportPeriod#read}, but a
-   * cursor needs no first day, and neither do the few unallocated entries. Without a last day, the
-   * list goes on to the open day, even if that lies ahead.
+   * cursor needs no first day, and neither do the few unallocated entries. With a value date, the
+   * days are not limited. Without a last day, the list goes on to the open day, even if that lies
+   * ahead.
    *
    * @param parameters returns the value for a name, or null
    * @throws org.justonce.platform.ProblemException 400 {@code invalid-parameter}
    */
   public static JournalSelection read(UnaryOperator<String> parameters, TenantScope tenant) {
-    ReportPeriod days = ReportPeriod.read(parameters.apply("from"), parameters.apply("to"), tenant);
+    Function<String, LocalDate> day = name -> QueryParameter.day(name, parameters.apply(name));
+    LocalDate firstOfPeriod =
+        day.apply("valueFrom") == null && day.apply("valueTo") == null
+            ? ReportPeriod.read(parameters.apply("from"), parameters.apply("to"), tenant).from()
+            : day.apply("from");
     JournalCursor after = QueryParameter.cursor(parameters.apply("after"), JournalCursor::decode);
     Boolean isAllocated = QueryParameter.truth("allocated", parameters.apply("allocated"));
     String currency = QueryParameter.text("currency", parameters.apply("currency"));
     return new JournalSelection(
-        after != null || Boolean.FALSE.equals(isAllocated)
-            ? QueryParameter.day("from", parameters.apply("from"))
-            : days.from(),
-        QueryParameter.day("to", parameters.apply("to")),
+        after != null || Boolean.FALSE.equals(isAllocated) ? day.apply("from") : firstOfPeriod,
+        day.apply("to"),
         tenant,
         QueryParameter.text("provider", parameters.apply("provider")),
         currency == null ? null : currency.toUpperCase(Locale.ROOT),
         QueryParameter.name("kind", parameters.apply("kind"), EntryKind.class),
         isAllocated,
+        QueryParameter.name("category", parameters.apply("category"), EntryCategory.class),
+        day.apply("valueFrom"),
+        day.apply("valueTo"),
         after);
   }
 }

@@ -9,6 +9,8 @@ import java.time.LocalDate;
  * @param day null for the sum of all days before a period
  * @param provider null for write-offs
  * @param isAllocated whether the entries belong to orders
+ * @param figure null, unless this is the sum of one figure's entries instead, which has no day and
+ *     no kind
  */
 public record JournalTotal(
     LocalDate day,
@@ -16,4 +18,5 @@ public record JournalTotal(
     String provider,
     EntryKind kind,
     boolean isAllocated,
-    BigInteger amountMinor) {}
+    BigInteger amountMinor,
+    StatementFigure figure) {}

@@ -18,7 +18,8 @@ import org.justonce.platform.Identifiers;
 
 /**
  * Turns a receipt into the amounts that the journal must hold for it. Money of another application
- * on the same provider account is left out.
+ * on the same provider account is left out. If two providers have reported the same money, its
+ * entries name the receipt's provider.
  *
  * @param payments the receipt's payment rows, by id
  * @param orders the orders that these rows pay or were meant for, by id
@@ -91,7 +92,7 @@ record ReceiptTargets(
     // A row that a split has made counts as having arrived by the channel of the original.
     Door channel = payments.getOrDefault(row.splitFrom(), row).door();
     return new TargetAmount(
-        positionOf(part, EntryKind.PAYMENT, part.id(), null),
+        positionOf(part, EntryKind.PAYMENT, part.id(), receipt.provider(), null),
         part.amountMinor(),
         row.recordedAt(),
         channel == arrival.door() ? arrival : new Arrival(channel, null, null));
@@ -121,7 +122,7 @@ record ReceiptTargets(
       }
     }
     return new TargetAmount(
-        positionOf(part, EntryKind.REFUND, part.id(), null),
+        positionOf(part, EntryKind.REFUND, part.id(), receipt.provider(), null),
         -Math.max(0, isCapped ? Math.min(refundMinor, capMinor) : refundMinor),
         row.resolvedAt(),
         Arrival.byOperator(row.resolvedBy()));
@@ -139,7 +140,12 @@ record ReceiptTargets(
 
   private TargetAmount ofShare(Reversal reversal, ReceiptPart part) {
     return new TargetAmount(
-        positionOf(part, subjectOf(reversal), reversal.id(), reversal.reference()),
+        positionOf(
+            part,
+            subjectOf(reversal),
+            reversal.id(),
+            receipt.senderOf(reversal),
+            reversal.reference()),
         -reversal.shareOf(part),
         reversal.reportedAt(),
         originOf(reversal));
@@ -151,7 +157,7 @@ record ReceiptTargets(
             subjectOf(reversal),
             reversal.id(),
             reversal.currency(),
-            receipt.provider(),
+            receipt.senderOf(reversal),
             receipt.providerRef(),
             reversal.reference(),
             receipt.id(),
@@ -163,14 +169,13 @@ record ReceiptTargets(
         originOf(reversal));
   }
 
-  /** If two providers have reported the same money, all its entries name the receipt's provider. */
   private Position positionOf(
-      ReceiptPart part, EntryKind subject, String sourceId, String reversalRef) {
+      ReceiptPart part, EntryKind subject, String sourceId, String provider, String reversalRef) {
     return new Position(
         subject,
         sourceId,
         part.currency(),
-        receipt.provider(),
+        provider,
         receipt.providerRef(),
         reversalRef,
         part.id(),
@@ -205,6 +210,7 @@ record ReceiptTargets(
                 request.requestedBy() == null
                     ? Arrival.byApi()
                     : Arrival.byOperator(request.requestedBy()))
+        .map(requester -> requester.withValueDate(arrival.valueDate()))
         .orElse(arrival.door() == Door.OPERATOR ? Arrival.byNobody() : arrival);
   }
 

@@ -7,10 +7,10 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** A period's figures in one currency, in minor units, as {@link JournalQueries#totals} gives. */
+/** A period's figures in one currency, in minor units. */
 public record Statement(String currency, List<JournalTotal> totals) {
 
-  /** One statement for each currency that has entries in the period, or unallocated money. */
+  /** One statement for each currency that has entries in the period, or money to show. */
   public static List<Statement> byCurrency(List<JournalTotal> totals) {
     return totals.stream()
         .map(JournalTotal::currency)
@@ -25,12 +25,13 @@ public record Statement(String currency, List<JournalTotal> totals) {
         .toList();
   }
 
-  /** The providers that have entries in the period, or unallocated money. */
+  /** The providers that have entries in the period or for it, or unallocated money. */
   public List<String> providers() {
     return totals.stream()
         .filter(
             total ->
                 total.day() != null
+                    || total.figure() == StatementFigure.BOOKED_LATER
                     || sum(StatementFigure.UNALLOCATED_AT_START, total.provider()).signum() != 0)
         .map(JournalTotal::provider)
         .filter(Objects::nonNull)
@@ -44,32 +45,42 @@ public record Statement(String currency, List<JournalTotal> totals) {
     return totals.stream().map(JournalTotal::day).filter(Objects::nonNull).distinct().toList();
   }
 
-  /** All figures, except for the money from or to elsewhere if there is none. */
+  /** The figures to show. Some are left out unless they say something. */
   public List<StatementFigure> figures() {
-    return Stream.of(StatementFigure.values())
-        .filter(
-            figure ->
-                figure != StatementFigure.REALLOCATED
-                    || providers().stream().anyMatch(each -> sum(figure, each).signum() != 0))
-        .toList();
+    return Stream.of(StatementFigure.values()).filter(this::isShown).toList();
+  }
+
+  private boolean isShown(StatementFigure figure) {
+    return switch (figure) {
+      case UNKNOWN_PAYMENTS_BEFORE -> false;
+      case REALLOCATED -> providers().stream().anyMatch(each -> sum(figure, each).signum() != 0);
+      case UNKNOWN_PAYMENTS ->
+          totals.stream()
+              .anyMatch(total -> total.figure() == figure && total.amountMinor().signum() != 0);
+      case NOT_CAPTURED, BOOKED_LATER, OF_EARLIER_DAYS ->
+          totals.stream().anyMatch(total -> total.figure() == figure);
+      case NET_BY_VALUE_DATE ->
+          isShown(StatementFigure.BOOKED_LATER) || isShown(StatementFigure.OF_EARLIER_DAYS);
+      default -> true;
+    };
   }
 
   public BigInteger total(StatementFigure figure) {
-    return sumOf(figure::includes);
+    return sumOf(figure, any -> true);
   }
 
   public BigInteger sum(StatementFigure figure, String provider) {
-    return sumOf(total -> figure.includes(total) && provider.equals(total.provider()));
+    return sumOf(figure, total -> Objects.equals(provider, total.provider()));
   }
 
   public BigInteger sumOfDay(StatementFigure figure, LocalDate day) {
-    return sumOf(total -> figure.includes(total) && day.equals(total.day()));
+    return sumOf(figure, total -> day.equals(total.day()));
   }
 
-  private BigInteger sumOf(Predicate<JournalTotal> isIncluded) {
+  private BigInteger sumOf(StatementFigure figure, Predicate<JournalTotal> isIncluded) {
     return totals.stream()
         .filter(isIncluded)
-        .map(JournalTotal::amountMinor)
+        .map(total -> total.amountMinor().multiply(BigInteger.valueOf(figure.signOf(total))))
         .reduce(BigInteger.ZERO, BigInteger::add);
   }
 }

@@ -3,6 +3,9 @@ package org.justonce.accounting.journal;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.stream.Stream;
+import org.justonce.payment.hold.AuthorizationStatus;
+import org.justonce.payment.hold.AuthorizationView;
 import org.justonce.payment.receipt.OrderBalance;
 import org.justonce.platform.Database;
 import org.justonce.platform.SqlQuery;
@@ -10,14 +13,15 @@ import org.justonce.platform.SqlQuery;
 /**
  * The part of an order's write-off that has no journal entry yet.
  *
+ * @param changes of the uncaptured rest of its hold, and of bad debt; none of them is zero
  * @param isFirst whether the journal has no write-off of the order yet
  */
-record WriteOffDifference(Change change, boolean isFirst) {
+record WriteOffDifference(String orderId, List<Change> changes, boolean isFirst) {
 
   /** One statement reads both sides, so they agree even if another transaction changes them. */
   private static final String SELECT =
       """
-      SELECT id, tenant, reference, currency, status, total_minor, paid_minor, lost_minor, written_off_minor,
+      SELECT id, tenant, reference, currency, status, total_minor, paid_minor, lost_minor, written_off_minor, authorization_json,
       (SELECT SUM(e.amount_minor) FROM journal_entry e WHERE e.source_id = o.id) AS journaled_minor
       FROM customer_order o WHERE id IN (%s) ORDER BY id""";
 
@@ -40,7 +44,7 @@ record WriteOffDifference(Change change, boolean isFirst) {
     }
     String sql = SELECT.formatted(Journal.placeholders(orderIds.size()));
     return database.readWithoutWaiting(sql, WriteOffDifference::of, orderIds.toArray()).stream()
-        .filter(difference -> difference.change.amountMinor() != 0)
+        .filter(difference -> !difference.changes.isEmpty())
         .toList();
   }
 
@@ -61,13 +65,27 @@ record WriteOffDifference(Change change, boolean isFirst) {
     Position position =
         new Position(
             EntryKind.WRITE_OFF, id, currency, null, null, null, null, tenant, id, reference);
-    long differenceMinor = balance.writtenOffMinor() - row.getLong("journaled_minor");
+    long beforeMinor = row.getLong("journaled_minor");
+    long afterMinor = balance.writtenOffMinor();
+    // The uncaptured rest is written off first, and taken back last.
+    long restMinor = uncapturedMinor(row.getString("authorization_json"));
+    long ofRestMinor = Math.min(afterMinor, restMinor) - Math.min(beforeMinor, restMinor);
+    Stream<Change> changes =
+        Stream.of(
+            new Change(EntryKind.WRITE_OFF, position, ofRestMinor, true),
+            new Change(EntryKind.WRITE_OFF, position, afterMinor - beforeMinor - ofRestMinor));
     return new WriteOffDifference(
-        new Change(EntryKind.WRITE_OFF, position, differenceMinor),
+        id,
+        changes.filter(change -> change.amountMinor() != 0).toList(),
         row.getObject("journaled_minor") == null);
   }
 
-  String orderId() {
-    return change.position().orderId();
+  private static long uncapturedMinor(String holdJson) {
+    AuthorizationView hold = holdJson == null ? null : AuthorizationView.parse(holdJson);
+    return hold == null
+            || hold.status() != AuthorizationStatus.CAPTURED
+            || hold.captureMinor() == null
+        ? 0
+        : Math.max(0, hold.amountMinor() - hold.captureMinor());
   }
 }

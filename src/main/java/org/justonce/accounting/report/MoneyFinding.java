@@ -82,7 +82,25 @@ public record MoneyFinding(
         SELECT p.id, b.order_id, b.id, b.amount_minor, b.currency FROM money_back b, payment s, payment p
         WHERE b.told_at >= ?1 AND b.told_at < ?2 AND b.state = 'DONE' AND b.order_id IS NOT NULL AND b.named_order_id IS NULL
         AND s.id = b.payment_id AND p.receipt_id = s.receipt_id AND p.status = 'UNAPPLIED' AND p.reason = 'split-remainder'
-        AND NOT EXISTS (SELECT 1 FROM refund r WHERE r.provider = b.provider AND r.back_ref = b.back_ref)"""),
+        AND NOT EXISTS (SELECT 1 FROM refund r WHERE r.provider = b.provider AND r.back_ref = b.back_ref)
+        AND NOT EXISTS (SELECT 1 FROM refund r WHERE r.reversal_id = b.id)"""),
+    /**
+     * Release 1.2.0 counted a part payment that had gone back. The order was still open then, since
+     * a later payment was needed for its total.
+     */
+    ORDER_PAID_WITH_REFUNDED_MONEY(
+        """
+        SELECT b.payment_id, o.id, b.id, b.amount_minor, b.currency FROM money_back b JOIN customer_order o ON o.id = b.order_id
+        WHERE b.told_at >= ?1 AND b.told_at < ?2 AND b.state = 'DONE' AND o.status = 'PAID' AND o.due_again_until IS NULL AND o.lost_minor = 0
+        AND COALESCE(o.paid_minor, 0) <= o.total_minor
+        AND (SELECT COUNT(*) FROM payment p WHERE p.order_id = o.id AND p.id <> b.payment_id AND COALESCE(p.resolved_at, p.recorded_at) > b.told_at) > 0"""),
+    /** A payment waits for an order whose own payment was refunded, perhaps in its place. */
+    OTHER_PAYMENT_REFUNDED(
+        """
+        SELECT p.id, o.id, %s, p.amount_minor, p.currency FROM payment p JOIN customer_order o ON o.id = p.claimed_order_id
+        WHERE p.recorded_at >= ?1 AND p.recorded_at < ?2 AND p.status = 'UNAPPLIED' AND o.status = 'PAID'
+        AND o.refunded_minor >= p.amount_minor AND o.currency = p.currency"""
+            .formatted(NO_ID)),
     ORDER_OWED(ofOrders(OrderBalance.OWED_SQL, OrderBalance.IS_OWED_SQL)),
     /** The excess of a single payment is no finding, because an operator has accepted it. */
     ORDER_OVERPAID(

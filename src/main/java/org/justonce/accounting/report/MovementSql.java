@@ -96,8 +96,8 @@ public final class MovementSql {
               IS_ORDINARY,
               IS_REBOOKED,
               MANUAL_REFUND_MINOR,
-              ofReceipt("provider"),
-              ofReceipt("provider_ref"));
+              ofReceipt("provider", "1 = 1"),
+              ofReceipt("provider_ref", "p.shared_ref IS NULL"));
 
   /**
    * The movements, at any time, of the orders placed from ?1 until before ?2. Payments rebooked
@@ -145,9 +145,9 @@ public final class MovementSql {
   }
 
   /** Returns SQL for a column of the payment p or, if p was merged, of its receipt's first row. */
-  private static String ofReceipt(String column) {
-    return "COALESCE((SELECT r.%1$s FROM payment r WHERE r.id = p.receipt_id AND p.shared_ref IS NULL), p.%1$s)"
-        .formatted(column);
+  private static String ofReceipt(String column, String condition) {
+    return "COALESCE((SELECT r.%1$s FROM payment r WHERE r.id = p.receipt_id AND %2$s), p.%1$s)"
+        .formatted(column, condition);
   }
 
   /** Returns SQL for the sum of a reversal's matching shares s in payments p; NULL for none. */

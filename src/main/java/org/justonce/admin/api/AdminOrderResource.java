@@ -201,7 +201,7 @@ public class AdminOrderResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @RolesAllowed({Roles.FINANCE, Roles.OPS})
   public Response writeOff(@PathParam("id") String id, RequestDocument body) {
-    return CorrectionRequests.submit(dualControl, new Correction.WriteOff(id), body);
+    return CorrectionRequests.submit(dualControl, Correction.WriteOff.read(body, id), body);
   }
 
   /** Erases the order's metadata from all tables and responds 200. Errors: 404, 422. */

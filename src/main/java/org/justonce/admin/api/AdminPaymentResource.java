@@ -19,6 +19,7 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import org.justonce.accounting.ownership.TenantTable;
+import org.justonce.admin.MarkOrderPaid;
 import org.justonce.admin.Reason;
 import org.justonce.admin.ResolvePayment;
 import org.justonce.admin.VisibleReceipts;
@@ -41,7 +42,7 @@ import org.justonce.refund.api.RefundResource;
 import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
 
-/** The payments of all tenants: list, read, resolve, correct. */
+/** The payments of all tenants: list, record, read, resolve, correct. */
 @Path("/v1/admin/payments")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
@@ -71,6 +72,28 @@ public class AdminPaymentResource {
             CurrentCaller.scope(), page.status(), page.after(), page.limit() + 1);
     return PageResponse.of(
         uri, found, page.limit(), PaymentView::json, last -> last.cursor().encode());
+  }
+
+  /** Records a payment without an order. Responds 201, 200 for a repeat, or 202; 409, 422. */
+  @POST
+  @Idempotent
+  @Consumes(MediaType.APPLICATION_JSON)
+  @RolesAllowed({Roles.FINANCE, Roles.OPS})
+  public Response record(RequestDocument body) {
+    MarkOrderPaid command = MarkOrderPaid.read(body, null, request.getUserPrincipal().getName());
+    return money
+        .recordPayment(command)
+        .map(
+            result ->
+                result instanceof ResolutionResult.Resolved recorded
+                    ? Response.status(
+                            recorded.alreadyResolved()
+                                ? Response.Status.OK
+                                : Response.Status.CREATED)
+                        .entity(payments.asVisible(recorded.payment()).json())
+                        .build()
+                    : answer(result),
+            AdminApprovalResource::approvalPending);
   }
 
   /** 200 with the payment and the event that was received; 404. */

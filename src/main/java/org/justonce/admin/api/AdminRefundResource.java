@@ -17,13 +17,13 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import org.justonce.accounting.ownership.TenantTable;
+import org.justonce.admin.DecideRefund;
 import org.justonce.admin.approval.DualControl;
 import org.justonce.application.json.RequestDocument;
 import org.justonce.application.paging.ListParameters;
 import org.justonce.application.paging.PageResponse;
 import org.justonce.application.paging.TimeSlice;
 import org.justonce.idempotency.Idempotent;
-import org.justonce.payment.Decision;
 import org.justonce.payment.reversal.RefundStatus;
 import org.justonce.refund.RefundView;
 import org.justonce.refund.api.RefundResource;
@@ -31,7 +31,7 @@ import org.justonce.refund.request.RefundService;
 import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
 
-/** Lists the refunds of all orders, and lets operators mark pending refunds as done or failed. */
+/** Lists the refunds of all orders, and lets operators record their results. */
 @Path("/v1/admin/refunds")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
@@ -65,8 +65,8 @@ public class AdminRefundResource {
   }
 
   /**
-   * Marks a pending refund as done or failed. Responds 200, even for a repeat, or 202 if a second
-   * person must approve. Errors: 404, 409, 422, 502, 504.
+   * Records a refund's result, or takes such a record back. Responds 200, even for a repeat, or 202
+   * if a second person must approve. Errors: 404, 409, 422, 502, 504.
    */
   @POST
   @Path("{id}/resolution")
@@ -74,10 +74,9 @@ public class AdminRefundResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @RolesAllowed({Roles.FINANCE, Roles.OPS})
   public Response decide(@PathParam("id") String id, RequestDocument body) {
-    DecideRefund command = DecideRefund.read(body);
-    Decision decision = new Decision(request.getUserPrincipal().getName(), command.note());
+    DecideRefund command = DecideRefund.read(body, request.getUserPrincipal().getName());
     return dualControl
-        .resolveRefund(id, command.isDone(), command.refundRef(), decision)
+        .resolveRefund(id, command.record(), command.decision())
         .map(
             result ->
                 RefundResource.toResponse(result, Response.Status.OK, RefundView::jsonForOperators),

@@ -29,6 +29,15 @@ public class JournalSearch {
   @QueryParam("allocated")
   private String allocated;
 
+  @QueryParam("category")
+  private String category;
+
+  @QueryParam("valueFrom")
+  private String valueFrom;
+
+  @QueryParam("valueTo")
+  private String valueTo;
+
   @QueryParam("after")
   private String after;
 
@@ -42,6 +51,9 @@ public class JournalSearch {
               case "currency" -> currency;
               case "kind" -> kind;
               case "allocated" -> allocated;
+              case "category" -> category;
+              case "valueFrom" -> valueFrom;
+              case "valueTo" -> valueTo;
               case "after" -> after;
               default -> throw new IllegalArgumentException(name);
             },

@@ -23,8 +23,9 @@ import org.justonce.payment.PaymentProblem;
 import org.justonce.provider.PaymentProviders;
 import org.justonce.provider.reconcile.OnDemandLookups;
 import org.justonce.refund.RefundOrder;
+import org.justonce.refund.RefundRecord;
 import org.justonce.refund.RefundResult;
-import org.justonce.refund.booking.RefundOutcomeService;
+import org.justonce.refund.booking.RecordedRefunds;
 import org.justonce.refund.request.RefundService;
 import org.justonce.security.CurrentCaller;
 
@@ -83,6 +84,13 @@ public class DualControl {
   public ResultOrApproval<PaymentResult> markPaid(MarkOrderPaid command) {
     providers.checkReference(command.fact().provider(), command.fact().providerRef());
     return submit(actions.forManualPayment(command));
+  }
+
+  /** Submits a payment that names no order, and that stays unapplied. Transaction: required. */
+  public ResultOrApproval<ResolutionResult> recordPayment(MarkOrderPaid command) {
+    providers.checkReference(command.fact().provider(), command.fact().providerRef());
+    return submit(
+        actions.forPaymentWithoutOrder(command, CurrentCaller.scope().singleTenant().orElse(null)));
   }
 
   /** Submits the refund of a payment that is credited to no order. Transaction: required. */
@@ -144,23 +152,27 @@ public class DualControl {
   }
 
   /**
-   * Submits {@link RefundOutcomeService#planResolution}. Before marking a refund as failed, checks
-   * with the provider, where possible, that the refund is no longer pending.
+   * Submits {@link RecordedRefunds#planResult}. Before marking a refund as failed, checks with the
+   * provider, where possible, that the refund is no longer pending.
    *
    * <p>Transaction: the caller holds no lock and no connection.
    *
    * @throws org.justonce.platform.ProblemException 502 or 504 if the provider lookup fails
    */
   public ResultOrApproval<RefundResult> resolveRefund(
-      String refundId, boolean succeeded, String refundRef, Decision decision) {
-    if (!succeeded && providerLookups.isPendingAtProvider(refundId)) {
+      String refundId, RefundRecord record, Decision decision) {
+    RefundRecord.Outcome outcome = record.outcome();
+    if (outcome == RefundRecord.Outcome.FAILED && providerLookups.isPendingAtProvider(refundId)) {
       return ResultOrApproval.done(
           new RefundResult.Refused(
               MoneyActions.refundConflict(
                   "The provider is still working on this refund. Cancel it there, or wait.")));
     }
-    String providerRefundRef = succeeded ? refundRef : actions.providerRefundRef(refundId);
-    return submit(actions.forRefundOutcome(refundId, succeeded, providerRefundRef, decision));
+    RefundRecord current =
+        outcome == RefundRecord.Outcome.DONE
+            ? record
+            : new RefundRecord(outcome, actions.providerRefundRef(refundId));
+    return submit(actions.forRefundOutcome(refundId, current, decision));
   }
 
   /** Submits {@link OrderService#cancel} for an order of any tenant. Transaction: required. */

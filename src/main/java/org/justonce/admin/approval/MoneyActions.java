@@ -15,6 +15,7 @@ import org.justonce.correction.CorrectionResult;
 import org.justonce.correction.CorrectionService;
 import org.justonce.correction.PaymentResolutionService;
 import org.justonce.correction.PaymentSplitService;
+import org.justonce.correction.RecordedPayments;
 import org.justonce.correction.ResolutionResult;
 import org.justonce.order.CaptureService;
 import org.justonce.order.ChangeResult;
@@ -23,13 +24,15 @@ import org.justonce.order.OrderService;
 import org.justonce.order.PaymentResult;
 import org.justonce.order.command.CapturePayment;
 import org.justonce.order.plan.Plan;
+import org.justonce.order.query.PaymentQueries;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Decision;
 import org.justonce.payment.ResolutionAction;
 import org.justonce.platform.NodeSingleton;
 import org.justonce.refund.RefundOrder;
+import org.justonce.refund.RefundRecord;
 import org.justonce.refund.RefundResult;
-import org.justonce.refund.booking.RefundOutcomeService;
+import org.justonce.refund.booking.RecordedRefunds;
 import org.justonce.refund.request.RefundService;
 import org.justonce.refund.request.UnappliedRefundService;
 
@@ -40,7 +43,9 @@ record MoneyActions(
     OrderService orders,
     CaptureService captures,
     RefundService refunds,
-    RefundOutcomeService refundOutcomes,
+    RecordedRefunds recordedRefunds,
+    RecordedPayments recordedPayments,
+    PaymentQueries payments,
     UnappliedRefundService unappliedRefunds,
     PaymentResolutionService resolutions,
     PaymentSplitService splits) {
@@ -58,6 +63,9 @@ record MoneyActions(
     return switch (request.kind()) {
       case REFUND -> forRefund(targetId, request.toRefund(approval.id()), operator);
       case MANUAL_PAYMENT -> forManualPayment(request.toManualPayment(operator));
+      case RECORD_PAYMENT ->
+          forPaymentWithoutOrder(
+              request.toManualPayment(operator), details.optionalText(MoneyRequest.TENANT_FIELD));
       case REFUND_OF_UNAPPLIED_PAYMENT -> forUnappliedRefund(targetId, decision);
       case APPLY_PAYMENT ->
           forResolution(targetId, request.toResolution(ResolutionAction.APPLY, operator));
@@ -70,13 +78,11 @@ record MoneyActions(
       case MOVE_PAYMENT -> forCorrection(Correction.Move.read(details, targetId), decision);
       case MERGE_PAYMENTS -> forCorrection(Correction.Merge.read(details, targetId), decision);
       case ASSIGN_REVERSAL -> forCorrection(Correction.Assign.read(details, targetId), decision);
-      case WRITE_OFF -> forCorrection(new Correction.WriteOff(targetId), decision);
+      case WRITE_OFF -> forCorrection(Correction.WriteOff.read(details, targetId), decision);
       case CANCEL_ORDER -> forCancellation(targetId, decision);
       case CAPTURE -> forCapture(targetId, CapturePayment.read(details), decision);
-      case MARK_REFUND_DONE ->
-          forRefundOutcome(targetId, true, request.input().refundRef(), decision);
-      case MARK_REFUND_FAILED ->
-          forRefundOutcome(targetId, false, request.input().refundRef(), decision);
+      case MARK_REFUND_DONE, MARK_REFUND_FAILED ->
+          forRefundOutcome(targetId, request.toRefundRecord(), decision);
     };
   }
 
@@ -93,6 +99,14 @@ record MoneyActions(
         MoneyRequest.of(command),
         command.decision().operator(),
         () -> orders.planPayment(command.fact(), command.rule(), command.arrival()));
+  }
+
+  /** The tenant is the operator's, or null if the operator may see all tenants. */
+  MoneyAction<ResolutionResult> forPaymentWithoutOrder(MarkOrderPaid command, String tenant) {
+    return new MoneyAction<>(
+        MoneyRequest.of(payments.idOf(command.fact()), command, tenant),
+        command.decision().operator(),
+        () -> recordedPayments.plan(command.fact(), tenant, command.arrival()));
   }
 
   /** Refunds an unapplied payment, which is one that is credited to no order. */
@@ -119,8 +133,19 @@ record MoneyActions(
                       paymentId, command.orderId(), command.found(), command.rule(), decision);
               case SPLIT -> splits.plan(paymentId, command.shares(), decision);
               case REFUND, DISMISS ->
-                  resolutions.planClosing(paymentId, command.action(), decision);
+                  command.refund() == null
+                      ? resolutions.planClosing(paymentId, command.action(), decision)
+                      : recordedRefunds
+                          .planOfPayment(paymentId, command.refund(), decision)
+                          .map(result -> toResolution(paymentId, result));
             });
+  }
+
+  private ResolutionResult toResolution(String paymentId, RefundResult result) {
+    return result instanceof RefundResult.Refused refused
+        ? new ResolutionResult.Refused(refused.refusal())
+        : new ResolutionResult.Resolved(
+            payments.find(paymentId).orElseThrow(), result instanceof RefundResult.Repeated);
   }
 
   private MoneyAction<CorrectionResult> forCorrection(Correction correction, Decision decision) {
@@ -145,20 +170,18 @@ record MoneyActions(
   }
 
   /**
-   * Marks a refund as done or failed. Marking it as failed is rejected if the provider has reported
-   * the refund since the operator's request.
-   *
-   * @param refundRef the provider's id of the refund at the time of the request; may be null
+   * Records a refund's result. A failure has the provider's id of the refund at the time of the
+   * request, and is rejected if the provider has reported the refund since.
    */
   MoneyAction<RefundResult> forRefundOutcome(
-      String refundId, boolean succeeded, String refundRef, Decision decision) {
+      String refundId, RefundRecord record, Decision decision) {
     return new MoneyAction<>(
-        MoneyRequest.ofRefundOutcome(refundId, succeeded, refundRef, decision),
+        MoneyRequest.of(refundId, record, decision),
         decision.operator(),
         () -> {
-          Plan<RefundResult> plan =
-              refundOutcomes.planResolution(refundId, succeeded, refundRef, decision);
-          return succeeded || Objects.equals(refundRef, providerRefundRef(refundId))
+          Plan<RefundResult> plan = recordedRefunds.planResult(refundId, record, decision);
+          return record.outcome() == RefundRecord.Outcome.DONE
+                  || Objects.equals(record.refundRef(), providerRefundRef(refundId))
               ? plan
               : RefundResult.rejected(
                   refundConflict("The provider has reported this refund meanwhile."));

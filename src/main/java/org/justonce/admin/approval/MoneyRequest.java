@@ -26,6 +26,7 @@ import org.justonce.payment.PaymentFact;
 import org.justonce.payment.ResolutionAction;
 import org.justonce.platform.Identifiers;
 import org.justonce.refund.RefundOrder;
+import org.justonce.refund.RefundRecord;
 import org.justonce.refund.ReturnLines;
 import org.justonce.security.AuditAction;
 import org.justonce.security.AuditedMoney.Outcome;
@@ -37,6 +38,7 @@ import org.justonce.security.AuditedMoney.Outcome;
  * @param details the command's other fields, named as in the API
  */
 public record MoneyRequest(Kind kind, String targetId, JsonObject details, String reason) {
+  static final String TENANT_FIELD = "tenant";
   private static final String KEY_FIELD = "idempotencyKey";
 
   public enum Kind {
@@ -54,7 +56,8 @@ public record MoneyRequest(Kind kind, String targetId, JsonObject details, Strin
     MOVE_PAYMENT(AuditAction.PAYMENT_MOVED),
     MERGE_PAYMENTS(AuditAction.PAYMENTS_MERGED),
     WRITE_OFF(AuditAction.ORDER_WRITTEN_OFF),
-    ASSIGN_REVERSAL(AuditAction.REVERSAL_ASSIGNED);
+    ASSIGN_REVERSAL(AuditAction.REVERSAL_ASSIGNED),
+    RECORD_PAYMENT(AuditAction.PAYMENT_RECORDED);
 
     private final AuditAction auditAction;
 
@@ -73,7 +76,10 @@ public record MoneyRequest(Kind kind, String targetId, JsonObject details, Strin
 
     /** Whether the command changes what is refunded or disputed, and not what an order is paid. */
     public boolean isAboutReversal() {
-      return this == REFUND || this == ASSIGN_REVERSAL || endsRefund();
+      return this == REFUND
+          || this == MARK_PAYMENT_REFUNDED
+          || this == ASSIGN_REVERSAL
+          || endsRefund();
     }
 
     /** Whether to show the order. A plan also names orders only because their limit applies. */
@@ -121,6 +127,14 @@ public record MoneyRequest(Kind kind, String targetId, JsonObject details, Strin
         Kind.MANUAL_PAYMENT, payment.orderId(), details.build(), command.decision().note());
   }
 
+  /** Describes a payment without an order. The tenant is the operator's, and may be null. */
+  static MoneyRequest of(String paymentId, MarkOrderPaid command, String tenant) {
+    MoneyRequest payment = of(command);
+    JsonObjectBuilder details =
+        JSON.createObjectBuilder(payment.details).add(TENANT_FIELD, NullableText.of(tenant));
+    return new MoneyRequest(Kind.RECORD_PAYMENT, paymentId, details.build(), payment.reason);
+  }
+
   static MoneyRequest of(String orderId, CapturePayment command, Decision decision) {
     JsonObjectBuilder details = JSON.createObjectBuilder();
     if (command.amountMinor() != null) {
@@ -145,7 +159,7 @@ public record MoneyRequest(Kind kind, String targetId, JsonObject details, Strin
               ? Kind.MARK_PAYMENT_REFUNDED
               : Kind.DISMISS_PAYMENT,
           paymentId,
-          JsonValue.EMPTY_JSON_OBJECT,
+          command.refund() == null ? JsonValue.EMPTY_JSON_OBJECT : command.refund().json(),
           command.decision().note());
     }
     FoundData entered = command.found();
@@ -178,13 +192,26 @@ public record MoneyRequest(Kind kind, String targetId, JsonObject details, Strin
         decision.note());
   }
 
-  static MoneyRequest ofRefundOutcome(
-      String refundId, boolean succeeded, String refundRef, Decision decision) {
+  static MoneyRequest of(String refundId, RefundRecord record, Decision decision) {
+    boolean isDone = record.outcome() == RefundRecord.Outcome.DONE;
     return new MoneyRequest(
-        succeeded ? Kind.MARK_REFUND_DONE : Kind.MARK_REFUND_FAILED,
+        isDone ? Kind.MARK_REFUND_DONE : Kind.MARK_REFUND_FAILED,
         refundId,
-        JSON.createObjectBuilder().add("refundRef", NullableText.of(refundRef)).build(),
+        record.json(),
         decision.note());
+  }
+
+  /** Whether the request takes an operator's record of a refund back. */
+  public boolean takesBack() {
+    return details.containsKey(RefundRecord.OUTCOME);
+  }
+
+  RefundRecord toRefundRecord() {
+    RefundRecord.Outcome failure =
+        takesBack() ? RefundRecord.Outcome.TAKEN_BACK : RefundRecord.Outcome.FAILED;
+    return RefundRecord.read(
+        new RequestDocument(details),
+        kind == Kind.MARK_REFUND_DONE ? RefundRecord.Outcome.DONE : failure);
   }
 
   /** The fields that the operator entered; null or empty where the kind of request has none. */
@@ -250,8 +277,9 @@ public record MoneyRequest(Kind kind, String targetId, JsonObject details, Strin
 
   MarkOrderPaid toManualPayment(String operator) {
     return MarkOrderPaid.read(
-        new RequestDocument(JSON.createObjectBuilder(details).add("reason", reason).build()),
-        targetId,
+        new RequestDocument(
+            JSON.createObjectBuilder(details).remove(TENANT_FIELD).add("reason", reason).build()),
+        kind == Kind.RECORD_PAYMENT ? null : targetId,
         operator);
   }
 

@@ -59,7 +59,9 @@ record PlanPreviews(OrderQueries orders, PaymentQueries payments) {
       return new Line(effect, 0L, 0);
     }
     if (kind.isAboutReversal()) {
-      return new Line(effect, movesLostDispute ? null : effect.outstandingMinor(), 0);
+      // A recorded refund of an unpaid order changes what is due, as a lost dispute does.
+      boolean isDueKnown = !movesLostDispute && kind != Kind.MARK_PAYMENT_REFUNDED;
+      return new Line(effect, isDueKnown ? effect.outstandingMinor() : null, 0);
     }
     OrderBalance before = orders.find(TenantScope.ALL, effect.orderId()).orElseThrow().balance();
     OrderBalance after = before.plus(effect.amountMinor(), effect.writeOffMinor());

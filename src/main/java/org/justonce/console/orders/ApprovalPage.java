@@ -81,8 +81,12 @@ public class ApprovalPage extends ReasonForm {
   /** Whether more of an order is refunded or disputed now than when the request was made. */
   public boolean isReversedSinceRequest() {
     return hasChangedOrder(
-        (effect, current) ->
-            current.refundedMinor() + current.disputedMinor() > effect.reversedMinor());
+        (effect, current) -> {
+          boolean isRefund = approval.request().kind() == MoneyRequest.Kind.REFUND;
+          long pendingMinor = isRefund ? orders.pendingRefundMinor(effect.orderId()) : 0;
+          return current.refundedMinor() + current.disputedMinor() + pendingMinor
+              > effect.reversedMinor();
+        });
   }
 
   private boolean hasChangedOrder(BiPredicate<OrderEffect, OrderView> hasChanged) {

@@ -51,8 +51,9 @@ public class CorrectionForms {
     return submit("payment", page.getReason(), () -> new Correction.Merge(page.getId(), otherId));
   }
 
-  public String writeOff(OrderPage page) {
-    return submit("order", page.getReason(), () -> new Correction.WriteOff(page.getId()));
+  public String writeOff(OrderPage page, boolean isUncollectable) {
+    return submit(
+        "order", page.getReason(), () -> new Correction.WriteOff(page.getId(), isUncollectable));
   }
 
   /** Divides the chosen refund or dispute among the parts for which an amount was entered. */

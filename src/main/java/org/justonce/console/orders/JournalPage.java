@@ -6,6 +6,7 @@ import jakarta.inject.Named;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.util.Optional;
+import org.justonce.accounting.journal.EntryCategory;
 import org.justonce.accounting.journal.EntryKind;
 import org.justonce.accounting.journal.JournalEntry;
 import org.justonce.accounting.journal.JournalQueries;
@@ -56,6 +57,10 @@ public class JournalPage extends PagedList<JournalEntry> {
     return EntryKind.values();
   }
 
+  public EntryCategory[] getCategories() {
+    return EntryCategory.values();
+  }
+
   /** This differs from the entry's day only after a change of the time zone. */
   public LocalDate localDayOf(JournalEntry entry) {
     return BusinessTime.dayOf(entry.bookedAt());
@@ -65,6 +70,9 @@ public class JournalPage extends PagedList<JournalEntry> {
   public String describe(JournalEntry entry) {
     EntryKind subject = entry.position().subject();
     String noun = new Labels().of(subject);
+    if (entry.category() == EntryCategory.NOT_CAPTURED && entry.writtenOffMinor() > 0) {
+      return "Not captured";
+    }
     return switch (entry.kind()) {
       case WRITE_OFF -> entry.writtenOffMinor() > 0 ? "Write-off" : "Write-off taken back";
       case REVERSAL -> noun + " reversed";

@@ -4,9 +4,7 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import org.justonce.admin.KnownProviders;
 import org.justonce.admin.MarkOrderPaid;
 import org.justonce.admin.approval.ApprovalStore;
 import org.justonce.application.TenantScope;
@@ -22,6 +20,7 @@ import org.justonce.order.api.HistoryPageRequest;
 import org.justonce.order.query.OrderQueries;
 import org.justonce.order.query.PaymentQueries;
 import org.justonce.payment.AmountRule;
+import org.justonce.payment.Payment;
 import org.justonce.payment.PaymentProblem;
 import org.justonce.payment.PaymentView;
 import org.justonce.platform.ProblemException;
@@ -33,34 +32,16 @@ public class OrderPage extends ReasonForm {
 
   private static final int PAGE_SIZE = 25;
 
-  private static final Map<String, String> LABELS =
-      Map.of(
-          "provider",
-          "Provider",
-          "providerRef",
-          "Payment reference",
-          "amountMinor",
-          "Amount",
-          "currency",
-          "Currency",
-          "valueDate",
-          "Value date",
-          "reason",
-          "Reason");
-
   @Inject private OrderQueries orders;
   @Inject private PaymentQueries paymentQueries;
   @Inject private MoneyForms moneyForms;
   @Inject private ApprovalStore approvals;
-  @Inject private KnownProviders providers;
 
   private String id;
   private String historyCursor;
   private Optional<OrderView> loadedOrder = Optional.empty();
   private List<PaymentView> payments = List.of();
   private List<HistoryView> history = List.of();
-
-  private List<String> providerNames;
 
   private String provider;
   private String providerRef;
@@ -140,11 +121,12 @@ public class OrderPage extends ReasonForm {
     return history;
   }
 
-  public List<String> getProviders() {
-    if (providerNames == null) {
-      providerNames = providers.names();
-    }
-    return providerNames;
+  /** Returns an unapplied payment that was meant for this order, or null. */
+  public PaymentView getUnappliedPayment() {
+    return payments.stream()
+        .filter(payment -> payment.status() == Payment.Status.UNAPPLIED)
+        .findFirst()
+        .orElse(null);
   }
 
   public boolean isAwaitingPayment() {
@@ -153,6 +135,11 @@ public class OrderPage extends ReasonForm {
 
   public boolean isPaid() {
     return hasStatus(OrderStatus.PAID);
+  }
+
+  /** An uncollectable order is cancelled, but keeps its payments. */
+  public boolean isRefundable() {
+    return isPaid() || (hasStatus(OrderStatus.CANCELLED) && getOrder().paidMinor() > 0);
   }
 
   private boolean hasStatus(OrderStatus status) {
@@ -171,7 +158,7 @@ public class OrderPage extends ReasonForm {
       return moneyForms.submitOrThrow(commands -> commands.markPaid(command), this::showResult);
     } catch (ProblemException e) {
       if (e.problem().type() != PaymentProblem.AMOUNT_MISMATCH) {
-        return MoneyForms.showRejection(e, LABELS);
+        return MoneyForms.showRejection(e, RecordForms.LABELS);
       }
       ConsolePage.showErrorHere(
           "The payment does not match what is due. "

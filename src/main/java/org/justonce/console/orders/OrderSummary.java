@@ -94,7 +94,9 @@ public class OrderSummary {
             sums.add(new Sum(label, Amounts.format(minor, currency), false));
           }
         };
-    addIfPositive.accept("Due again after disputes", balance.lostMinor());
+    addIfPositive.accept(
+        refunded > 0 && balance.lostMinor() > disputed ? "Due again" : "Due again after disputes",
+        balance.lostMinor());
     addIfPositive.accept(
         "Overpaid", balance.paidMinor() - balance.lostMinor() - balance.totalMinor());
     addIfPositive.accept("Written off", balance.writtenOffMinor());

@@ -20,6 +20,7 @@ import org.justonce.console.page.ReasonForm;
 import org.justonce.console.page.Times;
 import org.justonce.correction.PaymentShare;
 import org.justonce.correction.ResolutionResult;
+import org.justonce.order.OrderStatus;
 import org.justonce.order.OrderView;
 import org.justonce.order.query.OrderList;
 import org.justonce.order.query.OrderQueries;
@@ -54,6 +55,7 @@ public class PaymentPage extends ReasonForm {
   private ReceiptView receipt;
   private ReceiptPart possibleDuplicateOf;
   private long reversedMinor;
+  private String orderHolding;
   private List<CandidateOrders.Candidate> candidates = List.of();
 
   public void load() {
@@ -63,7 +65,30 @@ public class PaymentPage extends ReasonForm {
       reversedMinor = receipt.whole().reversedMinor(getPart());
       possibleDuplicateOf = getPart().confirmation() == null ? findUnconfirmedPayment() : null;
       candidates = candidateFinder.findFor(payment, ConsolePage.request().getParameter("for"));
+      orderHolding =
+          Optional.ofNullable(payment.claimedOrderId())
+              .flatMap(order -> orders.find(CurrentCaller.scope(), order))
+              .map(this::describeHolding)
+              .orElse(null);
     }
+  }
+
+  private String describeHolding(OrderView order) {
+    long pendingMinor = orders.pendingRefundMinor(order.id());
+    long heldMinor = Math.max(0, order.balance().netMinor() - pendingMinor);
+    return order.status() != OrderStatus.PAID
+            || order.refundedMinor() + pendingMinor == 0
+            || heldMinor >= order.totalMinor()
+        ? null
+        : "After refunds, its order holds only %s of %s."
+            .formatted(
+                Amounts.format(heldMinor, order.currency()),
+                Amounts.format(order.totalMinor(), order.currency()));
+  }
+
+  /** Says how little the unapplied payment's order holds after its own refunds; null for none. */
+  public String getOrderHolding() {
+    return orderHolding;
   }
 
   /** Searches the payment's own receipt, and then its order's payments of the same amount. */
@@ -171,6 +196,7 @@ public class PaymentPage extends ReasonForm {
         && !isReferenceShared()
         && payment.splitFrom() == null
         && possibleDuplicateOf == null
+        && orderHolding == null
         && !Payment.ALLOCATION_REVERSED.equals(payment.reason())
         && !"order-not-found".equals(payment.reason())
         && candidates.stream().noneMatch(CandidateOrders.Candidate::isNamed);
@@ -235,11 +261,6 @@ public class PaymentPage extends ReasonForm {
     // Among orders with the same reference, only the newest can still be awaiting payment.
     return resolve(
         ResolutionAction.APPLY, matches.isEmpty() ? order : matches.get(0).id(), rule, List.of());
-  }
-
-  /** Records that the payment was refunded outside Justonce. */
-  public String markRefunded() {
-    return resolve(ResolutionAction.REFUND, null, AmountRule.MUST_FIT, List.of());
   }
 
   /** Records that no money arrived for this payment. */

@@ -3,7 +3,6 @@ package org.justonce.console.orders;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Named;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.justonce.admin.approval.MoneyRequest.Kind;
@@ -32,18 +31,24 @@ public class PlanWording {
     return switch (plan.request().kind()) {
       case REFUND, REFUND_OF_UNAPPLIED_PAYMENT ->
           plan.amountMinor() == 0 ? "Refunds no money." : "Refunds this amount to the customer.";
-      case MANUAL_PAYMENT ->
+      case MANUAL_PAYMENT, RECORD_PAYMENT ->
           "Records this payment%s. If the provider reports it under another name or reference, it counts twice."
-              .formatted(
-                  Optional.ofNullable(plan.request().input().valueDate())
-                      .map(" with the value date "::concat)
-                      .orElse(""));
+              .formatted(withValueDate(plan));
       case APPLY_PAYMENT -> "Applies the payment to the order.";
       case SPLIT_PAYMENT -> "Splits the payment among these orders.";
-      case MARK_PAYMENT_REFUNDED -> "Records that the payment was refunded. It sends no money.";
+      case MARK_PAYMENT_REFUNDED ->
+          "Records that %s was refunded%s. It sends no money."
+              .formatted(
+                  plan.request().details().isEmpty() ? "the payment" : "this amount",
+                  withValueDate(plan));
       case DISMISS_PAYMENT -> "Records that no money has arrived with this payment.";
-      case MARK_REFUND_DONE -> "Records that the customer has this refund. It sends no money.";
-      case MARK_REFUND_FAILED -> "Records that the refund has failed, so it can be made again.";
+      case MARK_REFUND_DONE ->
+          "Records that the customer has this refund%s. It sends no money."
+              .formatted(withValueDate(plan));
+      case MARK_REFUND_FAILED ->
+          plan.request().takesBack()
+              ? "Takes the record of this refund back, so the payment can be refunded again."
+              : "Records that the refund has failed, so it can be made again.";
       case CANCEL_ORDER -> "Cancels the order, and releases any hold for it.";
       case CAPTURE -> "Captures this much of the hold. An order is captured only once.";
       case MOVE_PAYMENT ->
@@ -51,9 +56,17 @@ public class PlanWording {
               ? "Makes the payment unapplied again."
               : "Moves the payment. It sends no money, and a paid order stays paid.";
       case MERGE_PAYMENTS -> "Counts the two payments as one, with the provider's amount.";
-      case WRITE_OFF -> "Gives up this debt. The order then counts as paid, which is final.";
+      case WRITE_OFF ->
+          plan.request().details().isEmpty()
+              ? "Gives up this debt. The order then counts as paid, which is final."
+              : "Gives up this debt. The order is cancelled, and its units stay sold.";
       case ASSIGN_REVERSAL -> "Divides the refund or dispute anew. It sends no money.";
     };
+  }
+
+  private static String withValueDate(PlanPreview plan) {
+    String day = plan.request().input().valueDate();
+    return day == null ? "" : " with the value date " + day;
   }
 
   /** Says whether confirming the plan carries it out. */
@@ -62,7 +75,8 @@ public class PlanWording {
       return "This needs a second person, so it only requests their approval.";
     }
     return switch (plan.request().kind()) {
-      case MOVE_PAYMENT, ASSIGN_REVERSAL, MARK_PAYMENT_REFUNDED -> "This is carried out at once.";
+      case MOVE_PAYMENT, ASSIGN_REVERSAL, MARK_PAYMENT_REFUNDED, MARK_REFUND_DONE, RECORD_PAYMENT ->
+          "This is carried out at once.";
       case MANUAL_PAYMENT, APPLY_PAYMENT, SPLIT_PAYMENT ->
           "This is carried out at once. An order that becomes paid stays paid.";
       default -> "This is carried out at once, and cannot be undone.";
@@ -112,8 +126,9 @@ public class PlanWording {
 
   private static String labelOf(Kind kind, boolean isGain) {
     return switch (kind) {
-      case REFUND, MARK_REFUND_DONE -> "Refund";
-      case MARK_REFUND_FAILED -> "Failed refund";
+      case REFUND, MARK_PAYMENT_REFUNDED, MARK_REFUND_DONE ->
+          isGain ? "No longer counted twice" : "Refund";
+      case MARK_REFUND_FAILED -> isGain ? "No longer refunded" : "Failed refund";
       case ASSIGN_REVERSAL -> isGain ? "No longer refunded or disputed" : "Refunded or disputed";
       default -> isGain ? "Gets" : "Loses";
     };

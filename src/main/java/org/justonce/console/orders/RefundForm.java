@@ -49,7 +49,7 @@ public class RefundForm extends ReasonForm {
 
   /** Returns the order's refunds that were requested through Justonce, oldest first. */
   public List<RefundView> getItems() {
-    if (requestedRefunds == null && orderPage.isPaid()) {
+    if (requestedRefunds == null && orderPage.getOrder() != null) {
       requestedRefunds =
           refunds.ofOrder(TenantScope.ALL, orderPage.getId()).orElse(List.of()).stream()
               .map(Refund::view)
@@ -60,7 +60,7 @@ public class RefundForm extends ReasonForm {
 
   /** Returns the refundable amount in minor units, or null until a paid order is loaded. */
   public Long getRefundableMinor() {
-    if (refundableMinor == null && orderPage.isPaid()) {
+    if (refundableMinor == null && orderPage.isRefundable()) {
       refundableMinor = orders.refundableMinor(orderPage.getOrder().id());
     }
     return refundableMinor;

@@ -4,23 +4,22 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.Optional;
+import org.justonce.admin.DecideRefund;
 import org.justonce.console.page.ConsolePage;
+import org.justonce.console.page.FormFields;
 import org.justonce.console.page.ReasonForm;
 import org.justonce.order.OrderProblem;
-import org.justonce.payment.Decision;
 import org.justonce.platform.ProblemException;
-import org.justonce.platform.StoredText;
 import org.justonce.refund.Refund;
+import org.justonce.refund.RefundRecord;
 import org.justonce.refund.RefundResult;
 import org.justonce.refund.RefundView;
 import org.justonce.refund.request.RefundService;
 
-/** The console page of a refund, on which an operator can mark it as succeeded or failed. */
+/** The console page of a refund, on which an operator can record its result. */
 @Named("refunds")
 @RequestScoped
 public class RefundPage extends ReasonForm {
-
-  private static final int MAX_REFERENCE_LENGTH = 255;
 
   @Inject private RefundService refunds;
   @Inject private MoneyForms moneyForms;
@@ -44,6 +43,15 @@ public class RefundPage extends ReasonForm {
     return refund.filter(stored -> stored.isPending() && !stored.isToBeSent()).isPresent();
   }
 
+  /** Whether only an operator's word is behind the refund, so that it can be corrected. */
+  public boolean isUnconfirmed() {
+    return refund.filter(Refund::isUnconfirmed).isPresent();
+  }
+
+  public boolean isRetractable() {
+    return isUnconfirmed() || refund.filter(Refund::isPlacedByOperator).isPresent();
+  }
+
   public String describeProgress(RefundView view) {
     if (view.needsOperator()) {
       return "Needs manual action: the provider is not connected, or has not confirmed the refund.";
@@ -54,7 +62,10 @@ public class RefundPage extends ReasonForm {
       case DONE ->
           view.amountMinor() == 0
               ? "Items were returned without a refund."
-              : "Refunded to the customer.";
+              : "Refunded to the customer."
+                  + (isUnconfirmed()
+                      ? " An operator has recorded this, and no provider has confirmed it."
+                      : "");
       case FAILED ->
           OrderProblem.REFUND_TOO_HIGH.code().equals(view.failure())
               ? "Not sent: less was left of the payment by then."
@@ -63,33 +74,38 @@ public class RefundPage extends ReasonForm {
   }
 
   public String markSucceeded() {
-    return recordResult(true);
+    String usualProvider = isResolvable() ? "" : refund.map(Refund::sender).orElse("");
+    return record(
+        RecordForms.refundFields(usualProvider).with("refundRef", providerRefundId),
+        RefundRecord.Outcome.DONE);
   }
 
   public String markFailed() {
-    return recordResult(false);
+    return record(new FormFields(), RefundRecord.Outcome.FAILED);
   }
 
-  private String recordResult(boolean succeeded) {
+  public String takeBack() {
+    return record(new FormFields(), RefundRecord.Outcome.TAKEN_BACK);
+  }
+
+  private String record(FormFields fields, RefundRecord.Outcome outcome) {
     if (!ConsolePage.validateReason(getReason())) {
       return null;
     }
-    String reference =
-        providerRefundId == null || providerRefundId.isBlank() ? null : providerRefundId.strip();
-    if (reference != null
-        && (reference.length() > MAX_REFERENCE_LENGTH
-            || !StoredText.FORM.matcher(reference).matches())) {
-      return showError("The provider's refund id is not valid. Nothing was changed.");
-    }
-    Decision decision = new Decision(ConsolePage.operatorName(), getReason());
     try {
+      DecideRefund command =
+          fields
+              .with(RefundRecord.OUTCOME, outcome.wireName())
+              .with("note", getReason())
+              .read(body -> DecideRefund.read(body, ConsolePage.operatorName()));
       return moneyForms.submitOrThrow(
-          commands -> commands.resolveRefund(id, succeeded, reference, decision), this::showResult);
+          commands -> commands.resolveRefund(id, command.record(), command.decision()),
+          this::showResult);
     } catch (ProblemException e) {
-      return showError(
-          e.problem().type().retryable()
-              ? "The provider did not report the status of the refund. Try again later. Nothing was changed."
-              : ConsolePage.rejectionMessage(e.problem().detail()));
+      return e.problem().type().retryable()
+          ? showError(
+              "The provider did not report the status of the refund. Try again later. Nothing was changed.")
+          : MoneyForms.showRejection(e, RecordForms.LABELS);
     }
   }
 

@@ -4,10 +4,10 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.time.LocalDate;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.justonce.accounting.journal.JournalQueries;
 import org.justonce.accounting.journal.JournalRange;
 import org.justonce.accounting.journal.JournalSelection;
@@ -41,7 +41,7 @@ public class StatementPage {
     range = ConsolePage.searchOrShowError(() -> journal.range(JournalSelection.of(period())), null);
     if (range != null) {
       ReportPeriod period = period();
-      statements = Statement.byCurrency(journal.totals(period));
+      statements = journal.statements(period);
       LocalDate today = BusinessTime.today();
       LocalDate last = period.to().isAfter(today) ? today : period.to();
       ReportPeriod recent = new ReportPeriod(last.minusDays(CHART_DAYS - 1), last, period.tenant());
@@ -104,40 +104,30 @@ public class StatementPage {
     return statement.providers().size() == 1 ? List.of() : statement.providers();
   }
 
+  /** The providers of all columns of figures. The first is empty, and stands for the total. */
+  public List<String> columns(Statement statement) {
+    return Stream.concat(Stream.of(""), providerColumns(statement).stream()).toList();
+  }
+
   public List<Chart> getCharts() {
     return charts;
   }
 
   /** The URL of all of the period's entries. */
   public String getJournalUrl() {
-    return journalUrl(periodParameters());
+    return journalUrl(StatementFigure.NET.parameters(period()));
   }
 
   /** The URL of the entries that add up to a figure. An empty provider stands for all. */
   public String urlOf(StatementFigure figure, String currency, String provider) {
-    Map<String, Object> parameters = periodParameters();
-    if (figure.isBalance()) {
-      parameters.remove("from");
-    }
-    if (figure == StatementFigure.UNALLOCATED_AT_START) {
-      parameters.put("to", range.selection().from().minusDays(1));
-    }
+    Map<String, String> parameters = figure.parameters(period());
     parameters.put("currency", currency);
     parameters.put("provider", provider.isEmpty() ? null : provider);
-    parameters.put("kind", figure.kind());
-    parameters.put("allocated", figure.isAllocated());
     return journalUrl(parameters);
   }
 
-  private Map<String, Object> periodParameters() {
-    Map<String, Object> parameters = new LinkedHashMap<>();
-    parameters.put("from", range.selection().from());
-    parameters.put("to", range.selection().to());
+  private static String journalUrl(Map<String, String> parameters) {
     parameters.put("tenant", PageParameters.text("tenant"));
-    return parameters;
-  }
-
-  private static String journalUrl(Map<String, Object> parameters) {
     return parameters.entrySet().stream()
         .filter(parameter -> parameter.getValue() != null)
         .map(parameter -> PageUrls.parameter(parameter.getKey(), parameter.getValue()))

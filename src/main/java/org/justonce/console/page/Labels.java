@@ -58,6 +58,7 @@ public class Labels {
           entry("MARK_PAYMENT_REFUNDED", "Mark a payment as refunded"),
           entry("DISMISS_PAYMENT", "Dismiss a payment"),
           entry("SPLIT_PAYMENT", "Split a payment"),
+          entry("RECORD_PAYMENT", "Record a payment"),
           entry("MOVE_PAYMENT", "Move a payment"),
           entry("ASSIGN_REVERSAL", "Assign a refund or dispute"),
           entry("REVERSAL_ASSIGNED", "Refund or dispute assigned"),

@@ -21,6 +21,7 @@ import org.justonce.order.PaymentResult;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Door;
 import org.justonce.payment.PaymentFact;
+import org.justonce.payment.ValueDate;
 import org.justonce.platform.CallerTenant;
 import org.justonce.security.ApprovalThresholds;
 import org.justonce.security.AuditAction;
@@ -49,6 +50,7 @@ public class PaymentResource {
   public Response pay(@PathParam("id") String orderId, RequestDocument body) {
     String tenant = CallerTenant.require(request);
     PaymentFact fact = PaymentFact.read(body, orderId);
+    Arrival arrival = Arrival.byApi().withValueDate(ValueDate.read(body));
     body.refuseUnknownMembers();
     body.throwIfInvalid();
     thresholds.rejectOperatorsIfEnabled();
@@ -57,7 +59,7 @@ public class PaymentResource {
             AuditAction.ORDER_MARKED_PAID,
             fact.orderId(),
             null,
-            () -> orders.markPaid(TenantScope.of(tenant), fact, Arrival.byApi()),
+            () -> orders.markPaid(TenantScope.of(tenant), fact, arrival),
             PaymentResult.Applied.class::isInstance),
         OrderView::json);
   }

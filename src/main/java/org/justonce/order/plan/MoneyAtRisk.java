@@ -38,8 +38,7 @@ public record MoneyAtRisk(
   }
 
   /** The risk of a refund, which has this effect on its order. */
-  public static MoneyAtRisk ofRefund(OrderEffect effect, String currency) {
-    long minor = -effect.amountMinor();
+  public static MoneyAtRisk ofRefund(OrderEffect effect, long minor, String currency) {
     return new MoneyAtRisk(
         true, effect.orderId(), effect.tenant(), null, minor, minor, currency, List.of(effect));
   }

@@ -12,7 +12,8 @@ import org.justonce.application.json.RequestDocument;
  * What an operator's command does to one order, in minor units.
  *
  * @param outstandingMinor what is due or owed before the command
- * @param reversedMinor what is refunded or disputed before the command
+ * @param reversedMinor what is refunded or disputed before the command; for a refund, this includes
+ *     pending refunds
  * @param amountMinor the money that the order gains; negative if it loses money
  * @param writeOffMinor the debt that is given up; negative if a write-off is taken back
  */
@@ -60,6 +61,11 @@ public record OrderEffect(
         reversedMinor,
         amountMinor + other.amountMinor,
         writeOffMinor + other.writeOffMinor);
+  }
+
+  public OrderEffect withPendingRefunds(long minor) {
+    return new OrderEffect(
+        orderId, tenant, outstandingMinor, reversedMinor + minor, amountMinor, writeOffMinor);
   }
 
   public OrderEffect withWriteOff(long minor) {

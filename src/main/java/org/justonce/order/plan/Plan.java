@@ -27,6 +27,11 @@ public record Plan<T>(
     return new Plan<>(Optional.empty(), Optional.of(rejection), () -> result.apply(rejection));
   }
 
+  /** The same plan, with its result in another form. */
+  public <R> Plan<R> map(Function<T, R> conversion) {
+    return new Plan<>(risk, rejection, () -> conversion.apply(execute()));
+  }
+
   public T execute() {
     return execution.get();
   }

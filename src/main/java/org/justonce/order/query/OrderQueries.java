@@ -77,6 +77,12 @@ public class OrderQueries {
         .sum();
   }
 
+  /** The sum of the order's refunds that have begun, here or at a provider, and have not ended. */
+  public long pendingRefundMinor(String orderId) {
+    database.connect();
+    return receipts.ofOrder(orderId).pendingMinor();
+  }
+
   /** Returns a page of orders, newest first. */
   public List<OrderView> list(OrderFilter filter, ListCursor after, int limit) {
     database.connect();

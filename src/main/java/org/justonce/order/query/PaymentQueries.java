@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.justonce.application.OutageInterceptor;
 import org.justonce.payment.Payment;
+import org.justonce.payment.PaymentFact;
 import org.justonce.payment.PaymentStore;
 import org.justonce.payment.PaymentView;
 import org.justonce.payment.receipt.Receipt;
@@ -71,6 +72,11 @@ public class PaymentQueries {
         .filter(payment -> others.stream().noneMatch(id -> id.equals(payment.orderId())))
         .map(PaymentView::of)
         .toList();
+  }
+
+  /** The id that a payment has, or will have once it is recorded without an order. */
+  public String idOf(PaymentFact fact) {
+    return receipts.paymentIdOf(fact).orElseGet(fact::derivedId);
   }
 
   public Optional<String> providerOf(String paymentId) {

@@ -139,7 +139,7 @@ public final class LockedReceipt {
     }
     // If the kept row has come from another receipt, later reports still name the duplicate's
     // reference. The duplicate then points to the kept row, so that they find the money.
-    boolean needsPointer = absorbedIds.contains(kept.id());
+    boolean needsPointer = absorbedIds.contains(kept.id()) && !kept.isSplit();
     duplicate.dismissFor(needsPointer ? kept : null, decision, StoredInstant.now());
     long excessMinor = duplicate.amountMinor() - keptMinor;
     if (excessMinor > 0) {
@@ -148,6 +148,9 @@ public final class LockedReceipt {
     kept.correctAmount(keptMinor);
     if (kept.lacksProviderReport() && !duplicate.isUnconfirmed()) {
       kept.setConfirmation(PaymentConfirmation.MERGED);
+      rows().stream()
+          .filter(share -> kept.isSplit() && share.isUnconfirmed())
+          .forEach(share -> payment(share.id()).setConfirmation(PaymentConfirmation.MERGED));
     }
   }
 
@@ -163,8 +166,43 @@ public final class LockedReceipt {
   /** Adds a refund or dispute, and returns its id; empty if another transaction was first. */
   public Optional<String> tryAddReversal(PaymentReversalFact report, Instant now) {
     Optional<String> reversalId = reversals.tryAdd(report, null, id(), now);
+    String withdrawnPrefix = PaymentReversal.withdrawnPrefix(report.reference());
+    stored.reversals.values().stream()
+        .filter(old -> old.reference().startsWith(withdrawnPrefix))
+        .forEach(
+            old ->
+                reversalId.map(reversals::get).ifPresent(PaymentReversal::rememberWithdrawnRefund));
     reversalId.ifPresent(added -> stored.put(Reversal.reported(added, report, id(), now)));
     return reversalId;
+  }
+
+  /** Runs {@link PaymentReversal#withdraw}, and returns its result. */
+  public PaymentReversalFact withdrawReversal(Reversal record, String reasonCode) {
+    PaymentReversal entity = reversals.get(record.id());
+    PaymentReversalFact failure = entity.withdraw(reasonCode);
+    stored.put(stored.reversals.get(record.id()).updatedBy(entity.toFact()));
+    forgetPending(record);
+    return failure;
+  }
+
+  /** Puts a refund whose payment was unknown on one of this receipt's rows. */
+  public void linkReversal(String reversalId, String paymentId) {
+    database.execute(
+        "UPDATE money_back SET payment_id = ?, linked_as = NULL WHERE id = ?",
+        paymentId,
+        reversalId);
+    reloadReversals();
+  }
+
+  /**
+   * Makes a refund that has no shares one whose payment is unknown. It loses the payment's
+   * reference too.
+   */
+  public void unlinkReversal(Reversal reversal) {
+    database.execute(
+        "UPDATE money_back SET payment_id = NULL, provider_ref = back_ref, order_id = NULL, unassigned_minor = NULL, refund_id = NULL WHERE id = ?",
+        reversal.id());
+    stored.reversals.remove(reversal.id());
   }
 
   /** Applies a later report of a reversal; returns whether its state or amount has changed. */
@@ -178,6 +216,10 @@ public final class LockedReceipt {
   public void deleteReversal(Reversal reversal) {
     database.execute("DELETE FROM money_back WHERE id = ?", reversal.id());
     stored.reversals.remove(reversal.id());
+    forgetPending(reversal);
+  }
+
+  private void forgetPending(Reversal reversal) {
     if (reversal.isRefund()) {
       reversals.deletePending(reversal.provider(), reversal.reference());
       stored.pendingRefunds.removeIf(

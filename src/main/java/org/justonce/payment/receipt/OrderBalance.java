@@ -1,17 +1,18 @@
 package org.justonce.payment.receipt;
 
+import java.time.Instant;
 import java.util.Objects;
 import org.justonce.payment.AmountRule;
 import org.justonce.payment.reversal.PaymentReversalFact.State;
 
 /**
  * An order's money, in minor units. A refunded payment still counts as paid, but money that was
- * lost in a dispute is outstanding again.
+ * lost in a dispute, or refunded before the order was paid, is outstanding again.
  *
  * @param paidMinor the sum of the order's allocations
  * @param refundedMinor may exceed the amount paid
  * @param disputedMinor the amount in open and lost disputes
- * @param lostMinor the part of the allocations that lost disputes have taken
+ * @param lostMinor the part of the allocations that is outstanding again
  * @param writtenOffMinor the debt that was given up; it shrinks when money arrives after all
  */
 public record OrderBalance(
@@ -95,10 +96,10 @@ public record OrderBalance(
   }
 
   /** Replaces the refunded, disputed and lost amounts by those of the order's receipts. */
-  public OrderBalance withReversals(OrderReceipts receipts) {
+  public OrderBalance withReversals(OrderReceipts receipts, Instant dueAgainUntil) {
     long refunded = receipts.reversedMinor(State.DONE);
     long disputed = receipts.reversedMinor(State.OPEN) + receipts.reversedMinor(State.LOST);
-    long lost = receipts.lostMinor(totalMinor);
+    long lost = receipts.lostMinor(totalMinor, dueAgainUntil);
     return new OrderBalance(totalMinor, paidMinor, refunded, disputed, lost, writtenOffMinor);
   }
 }

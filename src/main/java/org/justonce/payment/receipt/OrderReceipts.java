@@ -2,6 +2,7 @@ package org.justonce.payment.receipt;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.justonce.payment.reversal.PaymentReversalFact.State;
 
 /**
@@ -22,18 +24,19 @@ public record OrderReceipts(List<Allocation> allocations, List<UnmatchedReversal
   /** The part of a receipt that pays the order. */
   public record Allocation(Receipt receipt, ReceiptPart part) {
 
-    long reversedMinor(State state) {
-      return receipt.reversedMinor(part, state);
+    Stream<Reversal> reversals() {
+      return receipt.reversals().stream().filter(reversal -> reversal.shareOf(part) > 0);
     }
 
-    /** Whether a lost dispute of this allocation began before the other one was applied. */
-    boolean isReplacedBy(Allocation other) {
-      return receipt.reversals().stream()
-          .anyMatch(
-              dispute ->
-                  dispute.state() == State.LOST
-                      && dispute.shareOf(part) > 0
-                      && !dispute.reportedAt().isAfter(other.part.appliedAt()));
+    long sumOfShares(Predicate<Reversal> isCounted) {
+      return Receipt.sum(reversals().filter(isCounted).toList(), each -> each.shareOf(part));
+    }
+
+    /** Whether this allocation had such a loss before the other one was applied. */
+    boolean isReplacedBy(Allocation other, Predicate<Reversal> isLoss) {
+      return reversals()
+          .filter(isLoss)
+          .anyMatch(loss -> !loss.reportedAt().isAfter(other.part.appliedAt()));
     }
   }
 
@@ -46,30 +49,37 @@ public record OrderReceipts(List<Allocation> allocations, List<UnmatchedReversal
   }
 
   long reversedMinor(State state) {
-    return Receipt.sum(allocations, each -> each.reversedMinor(state))
+    return Receipt.sum(allocations, each -> each.receipt().reversedMinor(each.part(), state))
         + Receipt.sum(
             unmatched, reversal -> reversal.state() == state ? reversal.amountMinor() : 0);
   }
 
   /**
-   * The part of the allocations that lost disputes have taken. An overpayment that was refunded
-   * cannot make up for them, and so counts as lost too. For example, 60 and 60 pay an order of 100,
-   * and 20 are refunded. If 60 are then lost, this is 80, and 100 - 120 + 80 = 60 are owed.
+   * The part of the allocations that is outstanding again ("lost"): lost disputes, and the refunds
+   * from before the order was paid. An overpayment that was refunded cannot make up for them, and
+   * so counts as lost too. For example, 60 and 60 pay an order of 100, and 20 are refunded. If 60
+   * are then lost, this is 80, and 100 - 120 + 80 = 60 are owed.
    *
-   * <p>Money that replaces a disputed payment is no overpayment. It begins a new round of payments,
+   * <p>Money that replaces a lost payment is no overpayment. It begins a new round of payments,
    * whose excess is measured against what was due then.
+   *
+   * @param dueAgainUntil the {@link #lastRefundAt} from before the order was paid; null for none
    */
-  long lostMinor(long totalMinor) {
+  long lostMinor(long totalMinor, Instant dueAgainUntil) {
+    Predicate<Reversal> isRefund = reversal -> reversal.state() == State.DONE;
+    Predicate<Reversal> isLoss =
+        isRefund
+            .and(refund -> dueAgainUntil != null && !refund.reportedAt().isAfter(dueAgainUntil))
+            .or(dispute -> dispute.state() == State.LOST);
     long lostMinor = 0;
     long dueMinor = totalMinor;
-    for (List<Allocation> round : rounds()) {
+    for (List<Allocation> round : rounds(isLoss)) {
       long paidMinor = Receipt.sum(round, each -> each.part().amountMinor());
       long takenMinor =
-          Receipt.sum(
-              round, each -> Math.min(each.part().amountMinor(), each.reversedMinor(State.LOST)));
+          Receipt.sum(round, each -> Math.min(each.part().amountMinor(), each.sumOfShares(isLoss)));
       long refundedExcessMinor =
           Math.min(
-              Receipt.sum(round, each -> each.reversedMinor(State.DONE)),
+              Receipt.sum(round, each -> each.sumOfShares(isRefund.and(isLoss.negate()))),
               Math.max(0, paidMinor - dueMinor));
       long goneMinor = takenMinor == 0 ? 0 : Math.min(paidMinor, takenMinor + refundedExcessMinor);
       lostMinor += goneMinor;
@@ -78,7 +88,7 @@ public record OrderReceipts(List<Allocation> allocations, List<UnmatchedReversal
     return lostMinor;
   }
 
-  private List<List<Allocation>> rounds() {
+  private List<List<Allocation>> rounds(Predicate<Reversal> isLoss) {
     List<List<Allocation>> rounds = new ArrayList<>();
     for (Allocation next :
         allocations.stream()
@@ -86,12 +96,26 @@ public record OrderReceipts(List<Allocation> allocations, List<UnmatchedReversal
             .toList()) {
       if (rounds.isEmpty()
           || rounds.get(rounds.size() - 1).stream()
-              .anyMatch(earlier -> earlier.isReplacedBy(next))) {
+              .anyMatch(earlier -> earlier.isReplacedBy(next, isLoss))) {
         rounds.add(new ArrayList<>());
       }
       rounds.get(rounds.size() - 1).add(next);
     }
     return rounds;
+  }
+
+  /** When the latest refund of an allocation was reported. */
+  public Optional<Instant> lastRefundAt() {
+    return allocations.stream()
+        .flatMap(Allocation::reversals)
+        .filter(reversal -> reversal.state() == State.DONE)
+        .map(Reversal::reportedAt)
+        .max(Comparator.naturalOrder());
+  }
+
+  /** The refunds of the allocations that have begun, here or at a provider, and have not ended. */
+  public long pendingMinor() {
+    return Receipt.sum(allocations, each -> each.receipt().pendingMinor(each.part()));
   }
 
   /** Returns a copy without this refund request, to check whether the refund still fits. */

@@ -100,6 +100,12 @@ public record Receipt(
     return reversedMinor(part) - reversedMinor(part, State.OPEN) >= part.amountMinor();
   }
 
+  /** Whether the receipt has a refund, and no other part that could bear it. */
+  public boolean isOnlyPartAndRefunded(String partId) {
+    return parts.size() == 1
+        && part(partId).filter(part -> reversedMinor(part, State.DONE) > 0).isPresent();
+  }
+
   /** Why an operator cannot decide about a part now: what is left of it is not certain. */
   public Optional<Refusal> refusalToUse(String partId) {
     if (part(partId).map(this::requestedMinor).orElse(0L)
@@ -129,16 +135,19 @@ public record Receipt(
 
   /** The most that can be refunded of the part, within what is left of the whole receipt. */
   public long refundableMinor(ReceiptPart part) {
-    long ownMinor =
-        keptMinor(part)
-            - requestedMinor(part)
-            - unrequestedPendingMinor(
-                pending ->
-                    (part.orderId() == null && !spares(pending, part.id()))
-                        || part.id().equals(pending.partId()));
+    long ownMinor = keptMinor(part) - pendingMinor(part);
     return part.confirmation() == PaymentConfirmation.HELD
         ? 0
         : Math.max(0, Math.min(ownMinor, remainingMinor(part.currency())));
+  }
+
+  /** What pending refunds may take from the part, whether we or the provider's staff began them. */
+  long pendingMinor(ReceiptPart part) {
+    return requestedMinor(part)
+        + unrequestedPendingMinor(
+            pending ->
+                (part.orderId() == null && !spares(pending, part.id()))
+                    || part.id().equals(pending.partId()));
   }
 
   public Refundable refundable(ReceiptPart part) {
@@ -165,7 +174,7 @@ public record Receipt(
   }
 
   /** The part less its reversals; negative if more was reversed than it had. */
-  long keptMinor(ReceiptPart part) {
+  public long keptMinor(ReceiptPart part) {
     long keptMinor = part.amountMinor() - reversedMinor(part);
     return part.use() == ReceiptPart.Use.MARKED_REFUNDED ? Math.min(0, keptMinor) : keptMinor;
   }
@@ -227,6 +236,26 @@ public record Receipt(
         .filter(request -> request.isReportedAs(reversal.refundId(), reversal.reference()))
         .findFirst()
         .filter(any -> reversal.isRefund());
+  }
+
+  /** Our requests that this refund carries out. An operator may have merged several into it. */
+  public List<RequestedRefund> requestsOf(Reversal reversal) {
+    return requests.stream()
+        .filter(
+            request ->
+                request.reversalId() == null
+                    ? reversal.isRefund() && reversal.reference().equals(request.refundRef())
+                    : reversal.id().equals(request.reversalId()))
+        .toList();
+  }
+
+  /**
+   * Whose balance the reversal changes: the provider that an operator has named, or the receipt's.
+   */
+  public String senderOf(Reversal reversal) {
+    return requestsOf(reversal).stream().anyMatch(request -> request.sentBy() != null)
+        ? reversal.provider()
+        : provider;
   }
 
   public Optional<RequestedRefund> request(String refundId) {

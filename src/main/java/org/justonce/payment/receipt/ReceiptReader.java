@@ -47,7 +47,7 @@ record ReceiptReader(Database database, List<Payment> rows) {
 
   List<RequestedRefund> requests() {
     return readOfRows(
-        "id, amount_minor, asked_at, status, first_tried_at, back_ref, asked_by",
+        "id, amount_minor, asked_at, status, first_tried_at, back_ref, asked_by, sent_by, reversal_id",
         "refund t WHERE",
         row ->
             new RequestedRefund(
@@ -59,7 +59,9 @@ record ReceiptReader(Database database, List<Payment> rows) {
                 row.getString("status").equals("PENDING"),
                 row.getTimestamp("first_tried_at") != null,
                 Nfc.normalize(row.getString("back_ref")),
-                row.getString("asked_by")));
+                row.getString("asked_by"),
+                row.getString("sent_by"),
+                row.getString("reversal_id")));
   }
 
   /**

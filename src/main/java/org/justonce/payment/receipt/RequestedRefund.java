@@ -7,6 +7,8 @@ import java.time.Instant;
  *
  * @param refundRef the provider's id of the refund; null until it is known
  * @param requestedBy the operator; null for a shop
+ * @param sentBy the provider that has sent the money, if an operator has named it; otherwise null
+ * @param reversalId the reversal as which an operator has recorded it; null for none
  */
 public record RequestedRefund(
     String id,
@@ -17,7 +19,9 @@ public record RequestedRefund(
     boolean isPending,
     boolean wasSent,
     String refundRef,
-    String requestedBy) {
+    String requestedBy,
+    String sentBy,
+    String reversalId) {
 
   /** Whether a report with these ids, ours and the provider's, is of this refund. */
   public boolean isReportedAs(String refundId, String reference) {

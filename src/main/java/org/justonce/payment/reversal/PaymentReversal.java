@@ -16,12 +16,14 @@ import java.util.stream.Stream;
 import org.justonce.payment.PaymentFact;
 import org.justonce.payment.reversal.PaymentReversalFact.Kind;
 import org.justonce.payment.reversal.PaymentReversalFact.State;
+import org.justonce.platform.Sha256;
 
 /** A booked refund or dispute of a payment. */
 @Entity
 @Table(name = "money_back")
 public class PaymentReversal {
   private static final int MAX_HISTORY_LENGTH = 4000;
+  private static final int LONGEST_KEPT_REFERENCE = 200;
 
   @Id private String id;
 
@@ -97,6 +99,32 @@ public class PaymentReversal {
   /** Sets the provider's id of a refund that an operator recorded without one. */
   public void setReference(String newReference) {
     reference = newReference;
+  }
+
+  /**
+   * Fails a refund that an operator has recorded wrongly. Its reference is changed, so that the
+   * true refund can have it.
+   *
+   * @return the failure, under the old reference
+   */
+  public PaymentReversalFact withdraw(String reasonCode) {
+    rememberState();
+    state = State.FAILED;
+    reason = reasonCode;
+    PaymentReversalFact failure = toFact();
+    reference = withdrawnPrefix(reference) + id.substring(id.lastIndexOf('-') + 1);
+    return failure;
+  }
+
+  /** How the reference of a withdrawn refund begins. */
+  public static String withdrawnPrefix(String oldReference) {
+    boolean isLong = oldReference.length() > LONGEST_KEPT_REFERENCE;
+    return (isLong ? Sha256.hex(oldReference) : oldReference) + PaymentReversalFact.WITHDRAWN;
+  }
+
+  /** Gives its events other ids than those of a withdrawn refund with this reference and amount. */
+  public void rememberWithdrawnRefund() {
+    remember("%s:%d %s:%d".formatted(State.DONE, amountMinor, State.FAILED, amountMinor));
   }
 
   /** The reversal's current state, in the form of a provider's report. */

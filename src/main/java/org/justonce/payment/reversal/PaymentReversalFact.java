@@ -32,6 +32,12 @@ public record PaymentReversalFact(
   /** The reason of a dispute that counts as won because its money is back, but is not decided. */
   public static final String REINSTATED = "reinstated-before-verdict";
 
+  /** The reason of a "failure" that only tells a shop that the money counts elsewhere now. */
+  public static final String REASSIGNED = "reassigned";
+
+  /** This is in the reference of a refund that an operator has recorded, and then withdrawn. */
+  public static final String WITHDRAWN = "#withdrawn-";
+
   /**
    * The optional fields. Each is null when the provider omits it or sends an unreadable value.
    *

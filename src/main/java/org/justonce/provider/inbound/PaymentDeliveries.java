@@ -180,7 +180,8 @@ public class PaymentDeliveries {
   private boolean confirmIfRecorded(PaymentEvent event, Delivery delivery) {
     boolean isRecorded =
         event instanceof PaymentEvent.Settled settled
-            && unappliedPayments.confirmIfRecorded(settled.fact());
+            && unappliedPayments.confirmIfRecorded(
+                settled.fact(), arrival(delivery, Door.CALLBACK));
     if (isRecorded) {
       authorizationEvents.recordUntrackedEnd(event, delivery.body());
     }
@@ -203,7 +204,8 @@ public class PaymentDeliveries {
   }
 
   private static Arrival arrival(Delivery delivery, Door channel) {
-    return new Arrival(channel, delivery.messageId(), delivery.body());
+    return new Arrival(channel, delivery.messageId(), delivery.body())
+        .withValueDate(PaymentEventReader.valueDate(delivery.body()));
   }
 
   private DeliveryOutcome apply(

@@ -264,7 +264,9 @@ final class StripeEvent {
     add(data, StripeProtocol.ORDER_ID, orderId());
     add(data, StripeProtocol.INSTALLATION, metadata(StripeProtocol.INSTALLATION));
     new TreeMap<>(extraFields).forEach(data::add);
-    return verified(JSON.createObjectBuilder().add("type", type).add("data", data).build());
+    JsonObjectBuilder translation = JSON.createObjectBuilder().add("type", type);
+    add(translation, "timestamp", time(event, "created", 0));
+    return verified(translation.add("data", data).build());
   }
 
   private WebhookResult untranslatedEvent() {

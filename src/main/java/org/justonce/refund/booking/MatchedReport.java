@@ -60,6 +60,7 @@ record MatchedReport(
     Stream<String> ofReversals =
         reversalsOfSameKind(fact, receipt)
             .filter(reversal -> reversal.takesMoney() && reversal.amountMinor() == amountMinor)
+            .filter(reversal -> receipt.senderOf(reversal).equals(receipt.provider()))
             .map(Reversal::provider);
     Stream<String> ofRequests =
         receipt.requests().stream()

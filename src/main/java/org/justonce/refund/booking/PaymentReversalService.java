@@ -25,6 +25,7 @@ import org.justonce.payment.PaymentStore;
 import org.justonce.payment.receipt.LockedReceipt;
 import org.justonce.payment.receipt.Receipt;
 import org.justonce.payment.receipt.ReceiptPart;
+import org.justonce.payment.receipt.RequestedRefund;
 import org.justonce.payment.receipt.Reversal;
 import org.justonce.payment.receipt.ReversalAssignment;
 import org.justonce.payment.reversal.PaymentReversal;
@@ -74,6 +75,10 @@ public record PaymentReversalService(
    */
   public PaymentReversalResult record(PaymentReversalFact fact, Arrival arrival) {
     database.connect();
+    Optional<String> ofRecord = refunds.paymentOfRecord(fact);
+    if (ofRecord.isPresent()) {
+      return recordOnReceipt(fact, ofRecord.get(), arrival);
+    }
     PaymentFact money = fact.payment();
     Optional<Payment> payment = payments.find(money);
     if (payment.isEmpty()) {
@@ -181,6 +186,9 @@ public record PaymentReversalService(
     }
 
     Instant now = StoredInstant.now();
+    earlier
+        .filter(Reversal::takesMoney)
+        .ifPresent(refund -> confirmRecords(refund, fact, receipt, arrival));
     Optional<PaymentReversal> booked = report.booked();
     Optional<String> changedId =
         booked.isEmpty()
@@ -211,6 +219,23 @@ public record PaymentReversalService(
     return PaymentReversalResult.ofBooked(assigned, before, after);
   }
 
+  /** The provider's report confirms what operators have recorded as this refund, or fails it. */
+  private void confirmRecords(
+      Reversal booked, PaymentReversalFact fact, LockedReceipt receipt, Arrival arrival) {
+    for (RequestedRefund request : receipt.current().requestsOf(booked)) {
+      Refund refund = refunds.find(request.id()).orElseThrow();
+      if (fact.change() == Change.REFUND_FAILED && request.reversalId() != null) {
+        refund.endAsReported(fact, StoredInstant.now());
+      } else if (fact.change() == Change.REFUNDED && refund.isUnconfirmed()) {
+        boolean namesPayment =
+            payments.find(fact.payment()).filter(row -> receipt.contains(row.id())).isPresent();
+        refund.confirm(
+            namesPayment ? Refund.ReportedAs.OF_THIS_PAYMENT : Refund.ReportedAs.OF_ANY_PAYMENT);
+        orders.journal().correctValueDate(booked.id(), arrival);
+      }
+    }
+  }
+
   /**
    * The refunds that an operator has recorded by hand, and that the report may be of. They are
    * stored under our id, because the provider's was not known.
@@ -219,6 +244,7 @@ public record PaymentReversalService(
     return receipt.reversals().stream()
         .filter(refund -> receipt.request(refund.reference()).isPresent())
         .filter(refund -> refund.amountMinor() == money.amountMinor())
+        .filter(refund -> receipt.senderOf(refund).equals(receipt.provider()))
         .filter(refund -> !receipt.namesOtherAllocation(money.orderId(), refund.reference()))
         .toList();
   }

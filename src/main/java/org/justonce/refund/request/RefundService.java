@@ -31,6 +31,7 @@ import org.justonce.order.ReceiptBookkeeper;
 import org.justonce.order.ReceiptLocks;
 import org.justonce.order.Reservations;
 import org.justonce.order.plan.MoneyAtRisk;
+import org.justonce.order.plan.OrderEffect;
 import org.justonce.order.plan.Plan;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.PaymentProblem;
@@ -169,8 +170,12 @@ public class RefundService {
                 part ->
                     new Refund(id, part, order.id(), order.currency(), command, arrival.actor()))
             .toList();
+    OrderEffect effect = order.effectOf(-command.amountMinor(), 0);
     return Plan.of(
-        MoneyAtRisk.ofRefund(order.effectOf(-command.amountMinor(), 0), order.currency()),
+        MoneyAtRisk.ofRefund(
+            effect.withPendingRefunds(receipts.pendingMinor()),
+            command.amountMinor(),
+            order.currency()),
         () -> {
           planned.forEach(refund -> record(order, refund, locked.get(refund.paymentId()), arrival));
           return new RefundResult.Accepted(planned);

@@ -110,7 +110,8 @@ public final class Accountant {
 
   private JournalRange days(LocalDate from, LocalDate to, JournalCursor after) {
     return journal.range(
-        new JournalSelection(from, to, TenantScope.ALL, null, null, null, null, after));
+        new JournalSelection(
+            from, to, TenantScope.ALL, null, null, null, null, null, null, null, after));
   }
 
   private List<JournalEntry> read(JournalRange range) {

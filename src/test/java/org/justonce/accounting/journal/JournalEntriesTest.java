@@ -251,7 +251,7 @@ class JournalEntriesTest extends JournalFixture {
   void laterMoneyTakesBackAWriteOff() {
     String order = invoice(100, true);
     transfer("first", order, 60);
-    correct(new Correction.WriteOff(order));
+    correct(new Correction.WriteOff(order, false));
     nextDay();
     tryApply(transfer("rest", order, 40), order, AmountRule.MUST_FIT);
 
@@ -327,7 +327,7 @@ class JournalEntriesTest extends JournalFixture {
   }
 
   private Statement statement(int day, TenantScope tenant) {
-    return Statement.byCurrency(shop.services.journal.totals(days(day, day, tenant))).get(0);
+    return shop.services.journal.statements(days(day, day, tenant)).get(0);
   }
 
   private String invoiceOf(String tenant, String reference, long total) {

@@ -175,7 +175,7 @@ class JournalPostingTest extends JournalFixture {
     String order = invoice(100, true);
     String first = transfer("first", order, 30);
     String second = transfer("second", order, 30);
-    correct(new Correction.WriteOff(order));
+    correct(new Correction.WriteOff(order, false));
     shop.upgradeFromReleaseWithoutJournal();
     shop.services.journalCatchUp.recordPayment(first);
     correct(new Correction.Move(second, null, AmountRule.MUST_FIT));

@@ -130,7 +130,12 @@ class ApprovalAmountTest {
     String order = paidOrder();
     assertThat(runAsAnn(() -> dualControl.refund(order, refundOf(500)))).isEmpty();
     String refund = pendingRefund();
-    assertThat(runAsAnn(() -> dualControl.resolveRefund(refund, false, null, DECISION))).isEmpty();
+    assertThat(
+            runAsAnn(
+                () ->
+                    dualControl.resolveRefund(
+                        refund, UngatedCommands.recordOf(false, null), DECISION)))
+        .isEmpty();
     assertThat(
             shop.services.queryStrings(
                 "SELECT outcome FROM audit_entry WHERE order_id = ? ORDER BY id", order))
@@ -149,7 +154,10 @@ class ApprovalAmountTest {
     shop.refund(paidOrder(), 600, null, null);
     String refund = pendingRefund();
     Optional<String> approvalId =
-        runAsAnn(() -> dualControl.resolveRefund(refund, succeeded, null, DECISION));
+        runAsAnn(
+            () ->
+                dualControl.resolveRefund(
+                    refund, UngatedCommands.recordOf(succeeded, null), DECISION));
     assertThat(shop.services.queryStrings("SELECT status FROM refund")).containsExactly("PENDING");
     approve(approvalId);
     assertThat(shop.services.queryStrings("SELECT status FROM refund")).containsExactly(status);
@@ -166,7 +174,9 @@ class ApprovalAmountTest {
     String refund = pendingRefund();
     shop.clock.database.execute("UPDATE refund SET back_ref = NULL");
     Optional<String> approvalId =
-        runAsAnn(() -> dualControl.resolveRefund(refund, false, null, DECISION));
+        runAsAnn(
+            () ->
+                dualControl.resolveRefund(refund, UngatedCommands.recordOf(false, null), DECISION));
     shop.deliverWebhooks();
     assertThat(approve(approvalId).status()).isEqualTo(Approval.Status.FAILED);
   }

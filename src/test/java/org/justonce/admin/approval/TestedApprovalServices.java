@@ -55,7 +55,9 @@ public record TestedApprovalServices(
             orderServices.orders,
             orderServices.captures,
             orderServices.refunds,
-            orderServices.refundOutcomes,
+            orderServices.recordedRefunds,
+            orderServices.recordedPayments,
+            orderServices.paymentQueries,
             orderServices.unappliedRefunds,
             orderServices.resolutions,
             orderServices.splits);

@@ -63,7 +63,7 @@ class ReceiptListsTest extends ReceiptFixture {
         .map(OrderList.Row::badges)
         .containsExactly(List.of("OWED"));
 
-    services.ungated.correct(new Correction.WriteOff(acmeOrder), DECISION);
+    services.ungated.correct(new Correction.WriteOff(acmeOrder, false), DECISION);
     assertThat(ordersWith(null, true)).isEmpty();
   }
 

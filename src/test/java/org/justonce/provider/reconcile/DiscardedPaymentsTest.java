@@ -103,7 +103,7 @@ class DiscardedPaymentsTest extends ShopFixture {
 
     boolean isRecorded =
         shop.services.transactions.commit(
-            () -> shop.services.unappliedPayments.confirmIfRecorded(payment));
+            () -> shop.services.unappliedPayments.confirmIfRecorded(payment, Arrival.byNobody()));
 
     assertThat(isRecorded).isFalse();
   }

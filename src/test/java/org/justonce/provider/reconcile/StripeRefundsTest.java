@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.admin.approval.DualControl;
 import org.justonce.admin.approval.TestedApprovalServices;
 import org.justonce.correction.ResolutionResult;
+import org.justonce.order.UngatedCommands;
 import org.justonce.payment.Decision;
 import org.justonce.payment.reversal.RefundStatus;
 import org.justonce.platform.ProblemException;
@@ -55,7 +56,9 @@ class StripeRefundsTest extends StripeShopFixture {
             operator,
             () ->
                 dualControl.resolveRefund(
-                    firstRefund().getString("id"), isRefunded, null, OPERATOR_DECISION))
+                    firstRefund().getString("id"),
+                    UngatedCommands.recordOf(isRefunded, null),
+                    OPERATOR_DECISION))
         .result()
         .orElseThrow();
   }

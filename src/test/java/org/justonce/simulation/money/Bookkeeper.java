@@ -14,6 +14,7 @@ import org.justonce.order.OrderStatus;
 import org.justonce.order.OrderView;
 import org.justonce.payment.AmountRule;
 import org.justonce.payment.Payment;
+import org.justonce.payment.PaymentFact;
 import org.justonce.payment.PaymentView;
 import org.justonce.payment.receipt.Reversal;
 import org.justonce.simulation.money.Dimensions.Mistake;
@@ -153,7 +154,14 @@ final class Bookkeeper {
     if (claim.status() == Payment.Status.APPLIED) {
       commands.unapply(claim);
     }
-    commands.dismiss(claim);
+    if (books.receiptOf(claim).isOnlyPartAndRefunded(claim.id())) {
+      TruePayment real = state.truth.find(books.referenceOf(claim)).orElseThrow();
+      commands.recordPayment(
+          new PaymentFact(claim.provider(), real.ref, null, real.amountMinor(), "EUR"),
+          state.dayOf(real));
+    } else {
+      commands.dismiss(claim);
+    }
   }
 
   private void takeOffWrongOrders(TruePayment payment) {

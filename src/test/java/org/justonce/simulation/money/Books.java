@@ -43,7 +43,10 @@ final class Books {
     return order.dueMinor() + order.owedMinor();
   }
 
-  /** The payments that stand for money, which are all but the dismissed ones. */
+  /**
+   * The payments that stand for money, which are all but the dismissed ones. Those at the house
+   * bank are left to {@link Errands}.
+   */
   List<PaymentView> payments(TenantScope tenant) {
     PaymentList list = new PaymentList(services.transactions.database);
     return services
@@ -51,6 +54,7 @@ final class Books {
         .commit(() -> list.oldestFirst(tenant, null, null, PAGE_SIZE))
         .stream()
         .filter(payment -> payment.status() != Payment.Status.DISMISSED)
+        .filter(payment -> !payment.provider().equals(HouseBank.NAME))
         .toList();
   }
 

@@ -6,9 +6,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.justonce.order.ChangeResult;
+import org.justonce.simulation.money.Dimensions.Day;
 import org.justonce.simulation.money.Dimensions.Funds;
 import org.justonce.simulation.money.Dimensions.Mistake;
 import org.justonce.simulation.money.Dimensions.PaymentFields;
+import org.justonce.simulation.money.Dimensions.Protocol;
 import org.justonce.simulation.money.Dimensions.Restore;
 import org.justonce.simulation.money.Dimensions.Tenants;
 import org.justonce.simulation.money.Truth.Purpose;
@@ -54,7 +56,12 @@ final class Checkout {
       return state.truth.receive(provider.authorize(pageId), Map.of());
     }
     state.noteEffectOf(Funds.class);
-    return pay(funds.shares(), namedOrderId);
+    TruePayment payment = pay(funds.shares(), namedOrderId);
+    // Stripe's stand-in dates its events itself.
+    if (state.scenario.has(Day.LAST_MONTH) && !state.scenario.has(Protocol.STRIPE)) {
+      state.latePayment = payment;
+    }
+    return payment;
   }
 
   private void placeOrders() {

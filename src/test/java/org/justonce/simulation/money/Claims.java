@@ -2,6 +2,7 @@ package org.justonce.simulation.money;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import org.justonce.admin.approval.Approval;
@@ -89,10 +90,19 @@ final class Claims {
     PaymentFact fact =
         new PaymentFact(state.providerName(), ref, state.orderIds.get(order), amountMinor, "EUR");
     String description = "claims %d under %s for %s".formatted(amountMinor, ref, order);
+    // If the provider reports the payment, its day must count although a claim has none.
+    boolean needsDay =
+        state.latePayment != null
+            && !state.scenario.get(Reporters.class).includes(Reporters.PROVIDER);
+    LocalDate day =
+        needsDay || (state.latePayment != null && !ref.equals(state.latePayment.ref))
+            ? HistoryState.LAST_MONTH
+            : null;
     if (claimant == Reporters.SHOP) {
       state.log("the shop " + description);
       return isApplied(
-          state.shop.services.orders.markPaid(state.tenantOf(order), fact, Arrival.byApi()));
+          state.shop.services.orders.markPaid(
+              state.tenantOf(order), fact, Arrival.byApi().withValueDate(day)));
     }
     AmountRule rule = ruleFor(order, amountMinor);
     state.log("the operator " + description + ", " + rule);
@@ -100,7 +110,7 @@ final class Claims {
       state.truth.forgivenMinor.merge(order, order.totalMinor - amountMinor, Math::max);
     }
     return commands
-        .claim(fact, rule)
+        .claim(fact, rule, day)
         .map(this::isApplied, request -> approveNowOrLater(order, request));
   }
 

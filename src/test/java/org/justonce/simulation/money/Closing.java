@@ -52,7 +52,7 @@ final class Closing {
       if (state.scenario.get(Debt.class).isWrittenOff()) {
         giveUp(order);
       }
-      if (!state.scenario.has(Debt.WRITTEN_OFF)) {
+      if (state.scenario.get(Debt.class).isCollected()) {
         // The customer first pays what was never paid, and only then what was charged back.
         collect(order, truth.debtMinor(order) - truth.chargedBackMinor(order));
         collect(order, truth.debtMinor(order));
@@ -63,10 +63,15 @@ final class Closing {
   }
 
   private void giveUp(Purpose order) {
-    if (truth.debtMinor(order) == order.totalMinor && !books.isPaid(order)) {
-      // A write-off would make the order paid without any money.
-      commands.cancel(order);
-      truth.cancel(order);
+    // A plain write-off would make the order paid without any money.
+    boolean lacksAllMoney = truth.debtMinor(order) == order.totalMinor;
+    if (!books.isPaid(order) && (lacksAllMoney || state.scenario.has(Debt.UNCOLLECTABLE))) {
+      commands.endAsUncollectable(order);
+      truth.uncollectableOrders.add(order);
+      truth.forgivenMinor.put(order, order.totalMinor);
+      assertThat(books.order(order).writtenOffMinor())
+          .as("an uncollectable debt is written off")
+          .isEqualTo(truth.debtMinor(order));
       return;
     }
     if (Books.outstandingMinor(books.order(order)) > 0) {
@@ -89,7 +94,9 @@ final class Closing {
       bookkeeper.book(payment);
       assertThat(books.isPaid(order))
           .as("an order becomes paid just when its debt is covered")
-          .isEqualTo(wasPaid || truth.debtMinor(order) == 0);
+          .isEqualTo(
+              wasPaid
+                  || (truth.debtMinor(order) == 0 && !truth.uncollectableOrders.contains(order)));
     }
   }
 

@@ -30,7 +30,10 @@ final class Dimensions {
           List.of(Debt.values()),
           List.of(Appeal.values()),
           List.of(Feed.values()),
-          List.of(Payout.values()));
+          List.of(Payout.values()),
+          List.of(Errand.values()),
+          List.of(BankFeed.values()),
+          List.of(Day.values()));
 
   private Dimensions() {}
 
@@ -296,15 +299,55 @@ final class Dimensions {
     OPERATOR_REFUNDS
   }
 
+  /** What staff do without Justonce once the books are right. The operator must then enter it. */
+  enum Errand {
+    NO_ERRAND,
+    REFUND_BY_BANK,
+    /** The provider rejects the shop's refund, so staff send the money by bank. */
+    REJECTED_REFUND_BY_BANK,
+    BANK_REFUND_MISTYPED,
+    BANK_REFUND_ON_WRONG_PAYMENT,
+    BANK_REFUND_RETURNED,
+    /** The operator records two refunds, which the bank has sent as one transfer. */
+    TWO_REFUNDS_IN_ONE_TRANSFER,
+    RECORDED_REFUND_NEVER_SENT,
+    /** Staff refund at the payment's provider, and the operator records that under a wrong id. */
+    DASHBOARD_REFUND_MISTYPED,
+    /** The customer pays again, and support refunds the order's own payment instead. */
+    WRONG_PAYMENT_REFUNDED,
+    PAYMENT_FROM_BEFORE_REFUNDED,
+    TRANSFER_FOR_TWO_INVOICES,
+    TRANSFER_FOR_TWO_INVOICES_MISTYPED
+  }
+
+  /** When the house bank reports what staff have done there. */
+  enum BankFeed {
+    BANK_IS_SILENT,
+    BANK_REPORTS_FIRST,
+    BANK_REPORTS_LATER
+  }
+
+  /** When the payment and the errand's money have moved. Everything is reported on 1 January. */
+  enum Day {
+    TODAY,
+    LAST_MONTH
+  }
+
   /** What becomes of the amount that a customer still owes in the end. */
   enum Debt {
     TRANSFERRED,
     MARKED_AS_PAID,
     WRITTEN_OFF,
-    WRITTEN_OFF_THEN_TRANSFERRED;
+    WRITTEN_OFF_THEN_TRANSFERRED,
+    /** An open order ends as uncollectable, even if a part of it is paid. */
+    UNCOLLECTABLE;
 
     boolean isWrittenOff() {
-      return this == WRITTEN_OFF || this == WRITTEN_OFF_THEN_TRANSFERRED;
+      return this != TRANSFERRED && this != MARKED_AS_PAID;
+    }
+
+    boolean isCollected() {
+      return this != WRITTEN_OFF && this != UNCOLLECTABLE;
     }
   }
 }

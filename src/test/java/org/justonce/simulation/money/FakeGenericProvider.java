@@ -1,5 +1,8 @@
 package org.justonce.simulation.money;
 
+import com.stripe.net.Webhook;
+import jakarta.json.JsonObject;
+import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -108,8 +111,17 @@ final class FakeGenericProvider implements FakeProvider {
   }
 
   private Webhook webhookOf(GenericAccount.Event event) {
-    return new Webhook(
-        event.body().getString("type") + " " + event.body().get("data"),
-        () -> state.shop.deliver(state.providerName(), event));
+    String type = event.body().getString("type");
+    JsonObject data = event.body().getJsonObject("data");
+    LocalDate day =
+        state
+            .truth
+            .find(data.getString("providerRef"))
+            .filter(any -> type.equals("payment.settled"))
+            .map(state::dayOf)
+            .orElse(null);
+    GenericAccount.Event dated =
+        new GenericAccount.Event(event.id(), HistoryState.dated(event.body(), day));
+    return new Webhook(type + " " + data, () -> state.shop.deliver(state.providerName(), dated));
   }
 }

@@ -9,6 +9,8 @@ import java.util.Optional;
 import org.justonce.admin.approval.TestedApprovalServices;
 import org.justonce.simulation.money.Dimensions.Appeal;
 import org.justonce.simulation.money.Dimensions.Approving;
+import org.justonce.simulation.money.Dimensions.Day;
+import org.justonce.simulation.money.Dimensions.Errand;
 import org.justonce.simulation.money.Dimensions.Extent;
 import org.justonce.simulation.money.Dimensions.Feed;
 import org.justonce.simulation.money.Dimensions.Funds;
@@ -40,6 +42,7 @@ final class History {
   private final Incidents incidents;
   private final Bookkeeper bookkeeper;
   private final Closing closing;
+  private final Errands errands;
   private final Books books;
   private final Oracle oracle;
   private final RefundProbe refundProbe;
@@ -71,6 +74,7 @@ final class History {
     incidents = new Incidents(state, books, commands, provider, network, refunds);
     bookkeeper = new Bookkeeper(state, books, commands);
     closing = new Closing(state, books, commands, bookkeeper, checkout, refunds);
+    errands = new Errands(state, books, commands, refunds, checkout, provider, network);
     oracle = new Oracle(state, books);
     refundProbe = new RefundProbe(state, books);
     secondProvider = new SecondProvider(state, books, commands, refunds);
@@ -101,6 +105,13 @@ final class History {
             });
     checkRepeatedReports();
 
+    if (errands.tryRun(payment)) {
+      state.noteEffectOf(Errand.class);
+      state.noteEffectOf(Day.class);
+      if (!scenario.has(Errand.NO_ERRAND)) {
+        oracle.checkBooks("after an errand");
+      }
+    }
     if (closing.settleDebts()) {
       oracle.checkBooks("after settling debts");
     }

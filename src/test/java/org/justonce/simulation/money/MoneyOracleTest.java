@@ -27,6 +27,8 @@ import org.justonce.provider.reconcile.TestedShop;
  *       refund is made twice, or stays pending unnoticed.
  *   <li>{@code DualControl} accepts each correction of the simulated operator, and the books and
  *       the journal then equal the truth.
+ *   <li>Whatever staff do without Justonce, the operator can make each provider's balance and each
+ *       order's debt equal the truth. By value date, each month has the money that moved in it.
  *   <li>At the end, each debt can be booked or written off, and exactly what is left can be
  *       refunded.
  *   <li>The operator's refunds count towards the approval threshold, and belong to their tenant.

@@ -3,6 +3,7 @@ package org.justonce.simulation.money;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.justonce.security.TestedCaller.runAs;
 
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,12 +21,14 @@ import org.justonce.correction.CorrectionResult;
 import org.justonce.correction.PaymentShare;
 import org.justonce.order.PaymentResult;
 import org.justonce.order.TestedOrders;
+import org.justonce.order.UngatedCommands;
 import org.justonce.payment.AmountRule;
 import org.justonce.payment.Decision;
 import org.justonce.payment.PaymentFact;
 import org.justonce.payment.PaymentView;
 import org.justonce.payment.ResolutionAction;
 import org.justonce.payment.receipt.Reversal;
+import org.justonce.refund.RefundRecord;
 import org.justonce.refund.RefundView;
 import org.justonce.security.ApiClient;
 import org.justonce.security.Roles;
@@ -47,7 +50,9 @@ final class OperatorCommands {
     MERGE,
     WRITE_OFF,
     ASSIGN,
-    DISMISS
+    DISMISS,
+    TAKE_BACK,
+    END_AS_UNCOLLECTABLE
   }
 
   private static final ApiClient REQUESTER = financeUser("ann", null);
@@ -69,8 +74,9 @@ final class OperatorCommands {
   }
 
   /** Marks an order as paid, which may be rejected or be left waiting for approval. */
-  ResultOrApproval<PaymentResult> claim(PaymentFact fact, AmountRule rule) {
-    return runAs(REQUESTER, () -> dualControl.markPaid(new MarkOrderPaid(fact, rule, DECISION)));
+  ResultOrApproval<PaymentResult> claim(PaymentFact fact, AmountRule rule, LocalDate day) {
+    return runAs(
+        REQUESTER, () -> dualControl.markPaid(new MarkOrderPaid(fact, rule, DECISION, day)));
   }
 
   Approval approve(Approval request) {
@@ -90,7 +96,7 @@ final class OperatorCommands {
     execute(
         "marks as paid",
         "%s with %d of %s, %s".formatted(order, fact.amountMinor(), payment.ref, rule),
-        () -> dualControl.markPaid(new MarkOrderPaid(fact, rule, DECISION)));
+        () -> dualControl.markPaid(new MarkOrderPaid(fact, rule, DECISION, state.dayOf(payment))));
   }
 
   void apply(PaymentView part, Purpose order, AmountRule rule) {
@@ -160,7 +166,45 @@ final class OperatorCommands {
 
   void writeOff(Purpose order) {
     correct(
-        CorrectionKind.WRITE_OFF, order.name(), new Correction.WriteOff(state.orderIds.get(order)));
+        CorrectionKind.WRITE_OFF,
+        order.name(),
+        new Correction.WriteOff(state.orderIds.get(order), false));
+  }
+
+  void endAsUncollectable(Purpose order) {
+    correct(
+        CorrectionKind.END_AS_UNCOLLECTABLE,
+        order.name(),
+        new Correction.WriteOff(state.orderIds.get(order), true));
+  }
+
+  void recordPayment(PaymentFact fact, LocalDate day) {
+    MarkOrderPaid command = new MarkOrderPaid(fact, AmountRule.MUST_FIT, DECISION, day);
+    execute("records", fact.toString(), () -> dualControl.recordPayment(command));
+  }
+
+  void recordRefund(PaymentView part, RefundRecord record) {
+    ResolvePayment command =
+        new ResolvePayment(
+            ResolutionAction.REFUND, null, null, AmountRule.MUST_FIT, List.of(), record, DECISION);
+    execute(
+        "records a refund of",
+        Books.describe(part) + ": " + record.json(),
+        () -> dualControl.resolve(part.id(), command));
+  }
+
+  void recordResult(String refundId, RefundRecord record) {
+    execute(
+        "records the result of",
+        refundId + ": " + record.json(),
+        () -> dualControl.resolveRefund(refundId, record, DECISION));
+  }
+
+  void takeBack(String refundId) {
+    recordResult(refundId, new RefundRecord(RefundRecord.Outcome.TAKEN_BACK, null));
+    state.takenBackIds.add(refundId);
+    state.recordedRefunds.put(refundId, false);
+    state.occurred.add(CorrectionKind.TAKE_BACK);
   }
 
   void assign(Reversal reversal, Map<String, Long> amountsByPaymentId) {
@@ -168,10 +212,6 @@ final class OperatorCommands {
         CorrectionKind.ASSIGN,
         reversal.reference() + " to " + amountsByPaymentId,
         new Correction.Assign(reversal.id(), amountsByPaymentId));
-  }
-
-  void cancel(Purpose order) {
-    execute("cancels", order.name(), () -> dualControl.cancel(state.orderIds.get(order), DECISION));
   }
 
   void refundUnapplied(PaymentView part) {
@@ -184,7 +224,9 @@ final class OperatorCommands {
     execute(
         "ends the refund",
         refund.id() + " as " + (refundRef == null ? "failed" : refundRef),
-        () -> dualControl.resolveRefund(refund.id(), refundRef != null, refundRef, DECISION));
+        () ->
+            dualControl.resolveRefund(
+                refund.id(), UngatedCommands.recordOf(refundRef != null, refundRef), DECISION));
   }
 
   private void correct(CorrectionKind kind, String details, Correction correction) {

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.justonce.accounting.journal.JournalEntry;
 import org.justonce.admin.approval.TestedApprovalServices;
 import org.justonce.application.TenantScope;
 import org.justonce.order.OrderStatus;
@@ -112,11 +113,16 @@ final class Oracle {
             .map(books::referenceOf)
             .collect(Collectors.toSet());
     JournalOracle journal = new JournalOracle(state, books);
-    journal.check("in the exported days", state.accountant.closeBooks(), bookedRefs);
+    List<JournalEntry> entries = state.accountant.closeBooks();
+    journal.check("in the exported days", entries, bookedRefs);
+    journal.checkLastMonth(entries, bookedRefs);
   }
 
   private void checkOrder(String stage, Purpose purpose) {
     OrderView order = books.order(purpose);
+    if (order.status() == OrderStatus.INVENTORY_RESERVED) {
+      truth.noteOpen(purpose);
+    }
     assertThat(order.paidMinor())
         .as("%s, an order shows what was paid", stage)
         .isEqualTo(truth.paidMinor(purpose));
@@ -138,7 +144,10 @@ final class Oracle {
     if (truth.debtMinor(purpose) == 0) {
       assertThat(order.status())
           .as("%s, an order without debt has ended", stage)
-          .isEqualTo(truth.isCancelled(purpose) ? OrderStatus.CANCELLED : OrderStatus.PAID);
+          .isEqualTo(
+              truth.isCancelled(purpose) || truth.uncollectableOrders.contains(purpose)
+                  ? OrderStatus.CANCELLED
+                  : OrderStatus.PAID);
     }
   }
 
@@ -250,7 +259,11 @@ final class Oracle {
     Map<String, Long> sumsByOrder = new HashMap<>();
     for (PaymentView part : books.payments(TenantScope.ALL)) {
       List<RefundView> made =
-          books.refunds(RefundStatus.DONE).stream()
+          books.refunds(null).stream()
+              .filter(
+                  refund ->
+                      refund.status() == RefundStatus.DONE
+                          || state.takenBackIds.contains(refund.id()))
               .filter(refund -> part.id().equals(paymentIds.get(refund.id())))
               .toList();
       long madeMinor = made.stream().mapToLong(RefundView::amountMinor).sum();

@@ -204,7 +204,9 @@ final class RefundRequests {
             .map(reversal -> reversal.ref)
             .toList();
     for (RefundView refund : books.refunds(null)) {
-      boolean isMade = refInLedger(refund).filter(madeRefs::contains).isPresent();
+      boolean isMade =
+          state.recordedRefunds.getOrDefault(
+              refund.id(), refInLedger(refund).filter(madeRefs::contains).isPresent());
       assertThat(refund.status())
           .as("a refund's status is the provider's")
           .isEqualTo(isMade ? RefundStatus.DONE : RefundStatus.FAILED);

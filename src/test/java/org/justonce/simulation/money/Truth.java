@@ -44,12 +44,23 @@ final class Truth {
     final Map<Purpose, Long> shares;
     ReversalState state;
 
+    /** Whether the house bank has sent the money, so that the provider's balance is unchanged. */
+    boolean isByBank;
+
+    /**
+     * The orders that were still open after this refund, and to which it is therefore due again.
+     */
+    final Set<Purpose> dueAgainTo = EnumSet.noneOf(Purpose.class);
+
     private TrueReversal(String ref, Map<Purpose, Long> shares, ReversalState state) {
       this.ref = ref;
       this.shares = new EnumMap<>(shares);
       this.state = state;
     }
   }
+
+  /** A change of a provider's balance. */
+  record Movement(String provider, long amountMinor) {}
 
   /** Money that has reached the provider. A hold has no shares until it is captured. */
   static final class TruePayment {
@@ -154,6 +165,11 @@ final class Truth {
   /** The most that anybody has agreed to give up of each order. */
   final Map<Purpose, Long> forgivenMinor = new EnumMap<>(Purpose.class);
 
+  final Set<Purpose> uncollectableOrders = EnumSet.noneOf(Purpose.class);
+
+  /** The money that staff have moved and that no {@link TruePayment} has in its balance. */
+  final List<Movement> outsideMovements = new ArrayList<>();
+
   private final Set<Purpose> cancelledOrders = EnumSet.noneOf(Purpose.class);
 
   static long sum(Map<?, Long> amounts) {
@@ -180,6 +196,21 @@ final class Truth {
     payments.forEach(payment -> payment.detach(order, payment.shareMinor(order)));
   }
 
+  /** Notes that the order is not paid yet, so that its refunds so far are due again. */
+  void noteOpen(Purpose order) {
+    reversals().stream()
+        .filter(each -> each.state == ReversalState.REFUNDED && each.shares.containsKey(order))
+        .forEach(refund -> refund.dueAgainTo.add(order));
+  }
+
+  /** The refunds that the order's customer has got before the order was paid. */
+  long dueAgainMinor(Purpose order) {
+    return reversals().stream()
+        .filter(each -> each.state == ReversalState.REFUNDED && each.dueAgainTo.contains(order))
+        .mapToLong(refund -> refund.shares.getOrDefault(order, 0L))
+        .sum();
+  }
+
   boolean isCancelled(Purpose order) {
     return cancelledOrders.contains(order);
   }
@@ -203,8 +234,8 @@ final class Truth {
   }
 
   /**
-   * The debt before any write-off. A chargeback is owed again, and a refund is not. But a refund of
-   * what the customer had overpaid cannot make up for a chargeback.
+   * The debt before any write-off. A chargeback is owed again, and a refund only if the order was
+   * open. But a refund of what the customer had overpaid cannot make up for a chargeback.
    */
   long debtMinor(Purpose order) {
     long excess =
@@ -218,7 +249,8 @@ final class Truth {
                 payment.settlesDebt ? 0 : payment.reversedMinor(order, ReversalState.REFUNDED));
     long firstKept =
         total(payment -> payment.settlesDebt ? 0 : payment.shareMinor(order))
-            - Math.min(excess, refunded)
+            - dueAgainMinor(order)
+            - Math.min(excess, refunded - dueAgainMinor(order))
             - chargedBackMinor(order);
     long kept =
         Math.max(0, firstKept)

@@ -1,0 +1,50 @@
+package org.justonce.accounting.journal;
+
+import java.time.LocalDate;
+import java.util.List;
+import org.justonce.payment.Arrival;
+
+/**
+ * Finds the value dates of one booking's entries. An entry has the day that its reporter has named,
+ * unless it only corrects a record. No money moves then, so it has the day of that record, and the
+ * two cancel out by value date as well.
+ *
+ * @param earlier the entries that the journal has of the same money, oldest first
+ */
+record ValueDates(List<JournalEntry> earlier, List<Change> changes, Arrival arrival) {
+
+  /** The value date of a change that is not the first entry of its money; null for none. */
+  LocalDate of(Change change) {
+    if (!correctsRecord(change)) {
+      return arrival.valueDate();
+    }
+    Position position = change.position();
+    List<JournalEntry> originals =
+        earlier.stream()
+            .filter(entry -> entry.kind() == position.subject())
+            .filter(entry -> entry.position().isSameMovementAs(position))
+            .toList();
+    // A share of a split has no first entry of its own, and takes the day of the whole payment.
+    return originals.stream()
+        .filter(entry -> entry.position().hasSourceOf(position))
+        .reduce((older, newer) -> newer)
+        .or(() -> originals.stream().filter(any -> change.kind() == EntryKind.REVERSAL).findFirst())
+        .map(JournalEntry::movedOn)
+        .orElse(arrival.valueDate());
+  }
+
+  /** Only a refund that its provider reports as failed, or a won dispute, really moves back. */
+  private boolean correctsRecord(Change change) {
+    Position position = change.position();
+    if (change.kind() == EntryKind.REVERSAL) {
+      boolean isFromProvider = arrival.door() != null && arrival.door().isFromProvider();
+      return position.reversalRef() == null || !isFromProvider;
+    }
+    // A provider's report can take the place of "marked as refunded", and may be of another day.
+    return change.kind() == EntryKind.ALLOCATION
+        && position.subject() == EntryKind.REFUND
+        && changes.stream()
+            .map(Change::position)
+            .anyMatch(other -> other.subject() == EntryKind.REFUND && other.reversalRef() == null);
+  }
+}

@@ -1,0 +1,108 @@
+package org.justonce.correction;
+
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import org.justonce.application.Refusal;
+import org.justonce.order.Order;
+import org.justonce.order.OrderStore;
+import org.justonce.order.ReceiptBookkeeper;
+import org.justonce.order.ReceiptLocks;
+import org.justonce.order.plan.MoneyAtRisk;
+import org.justonce.order.plan.Plan;
+import org.justonce.payment.Arrival;
+import org.justonce.payment.Payment;
+import org.justonce.payment.PaymentFact;
+import org.justonce.payment.PaymentProblem;
+import org.justonce.payment.PaymentStore;
+import org.justonce.payment.PaymentView;
+import org.justonce.payment.ProviderTenants;
+import org.justonce.payment.receipt.LockedReceipt;
+import org.justonce.payment.receipt.Receipt;
+import org.justonce.payment.receipt.ReceiptStore;
+import org.justonce.platform.NodeSingleton;
+
+/**
+ * Records a payment that has no order yet, such as one transfer for two invoices. It is unapplied,
+ * and unconfirmed until its provider reports it. Transaction: the caller's.
+ */
+@NodeSingleton
+public record RecordedPayments(
+    OrderStore orders,
+    PaymentStore payments,
+    ReceiptStore receipts,
+    ReceiptLocks locks,
+    ReceiptBookkeeper bookkeeper,
+    ProviderTenants providerTenants) {
+
+  @Inject
+  public RecordedPayments {}
+
+  /**
+   * Plans the record. Provider and reference identify the payment, so a repeat changes nothing. An
+   * unconfirmed payment gets the new amount if it was dismissed, or cannot be because it has a
+   * refund.
+   *
+   * <p>Rejected: 409 {@code payment-reference-used}; 422 {@code provider-not-allowed}.
+   *
+   * @param operatorsTenant null if the operator may see all tenants
+   */
+  public Plan<ResolutionResult> plan(PaymentFact fact, String operatorsTenant, Arrival arrival) {
+    String tenant =
+        Optional.ofNullable(operatorsTenant).orElseGet(() -> payments.soleTenant(fact.provider()));
+    Optional<Refusal> ofOtherTenant =
+        Optional.ofNullable(tenant)
+            .flatMap(name -> providerTenants.rejectionFor(fact.provider(), name));
+    if (ofOtherTenant.isPresent()) {
+      return PaymentResolutionService.rejected(ofOtherTenant.get());
+    }
+    List<String> knownIds = receipts.paymentIdOf(fact).stream().toList();
+    Optional<LockedReceipt> known = locks.lock(knownIds, List.of()).values().stream().findFirst();
+    if (known.isEmpty()) {
+      return Plan.of(
+          MoneyAtRisk.onOrders(List.of(), fact.amountMinor(), fact.amountMinor(), fact.currency())
+              .withTenant(tenant),
+          () ->
+              payments.tryInsertRecorded(fact, tenant)
+                  ? book(locks.lock(fact.derivedId()), arrival)
+                  : new ResolutionResult.Refused(PaymentProblem.referenceUsed()));
+    }
+    Payment payment = known.get().payment(knownIds.get(0));
+    Receipt receipt = known.get().current();
+    boolean isVisible =
+        operatorsTenant == null
+            || orders
+                .lock(payment.relatedOrderId())
+                .map(Order::tenant)
+                .or(() -> Optional.ofNullable(payment.tenant()))
+                .equals(Optional.of(operatorsTenant));
+    if (isVisible && payment.hasAmountOf(fact) && !payment.isDismissedAsUnconfirmed()) {
+      return PaymentResolutionService.repeated(payment);
+    }
+    boolean isCorrectable =
+        payment.isUnconfirmed()
+            && payment.orderId() == null
+            && (receipt.parts().isEmpty() || receipt.isOnlyPartAndRefunded(payment.id()));
+    if (!isVisible
+        || !isCorrectable
+        || payment.isSplit()
+        || !fact.currency().equals(payment.currency())) {
+      return PaymentResolutionService.rejected(PaymentProblem.referenceUsed());
+    }
+    // Lowering the amount takes money from the books, as dismissing the payment would.
+    long minor = Math.max(fact.amountMinor(), receipt.amountMinor());
+    return Plan.of(
+        MoneyAtRisk.onOrders(List.of(), fact.amountMinor(), minor, fact.currency())
+            .withTenant(tenant),
+        () -> {
+          payment.clearResolution();
+          payment.correctAmount(fact.amountMinor());
+          return book(known.get(), arrival);
+        });
+  }
+
+  private ResolutionResult book(LockedReceipt receipt, Arrival arrival) {
+    bookkeeper.book(receipt, arrival);
+    return new ResolutionResult.Resolved(PaymentView.of(receipt.payment(receipt.id())), false);
+  }
+}

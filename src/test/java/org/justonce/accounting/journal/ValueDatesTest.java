@@ -1,0 +1,179 @@
+package org.justonce.accounting.journal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.time.LocalTime;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.application.BusinessTime;
+import org.justonce.application.TenantScope;
+import org.justonce.correction.Correction;
+import org.justonce.order.TestedOrders;
+
+/** Tests the value dates of entries, and the figures that a statement shows apart. */
+class ValueDatesTest extends JournalFixture {
+
+  private Instant noonOf(int day) {
+    return firstDay.plusDays(day).atTime(LocalTime.NOON).atZone(BusinessTime.zone()).toInstant();
+  }
+
+  private void reportPayment(String reference, String order, long amount, int day) {
+    webhook(
+        BANK,
+        "settled",
+        noonOf(day),
+        "'providerRef':'%s','orderId':'%s','amountMinor':%d".formatted(reference, order, amount));
+  }
+
+  private void reportRefund(String type, String paymentRef, long amount, int day) {
+    webhook(
+        BANK,
+        type,
+        noonOf(day),
+        "'providerRef':'%s','refundRef':'re','amountMinor':%d".formatted(paymentRef, amount));
+  }
+
+  private Statement statement(int day) {
+    shop.services.journalJobs.post();
+    return shop.services.journal.statements(days(day, day, TenantScope.ALL)).get(0);
+  }
+
+  /** The net change by value date of each day up to this one. */
+  private List<Integer> byValueDate(int lastDay) {
+    shop.services.journalJobs.post();
+    return IntStream.rangeClosed(0, lastDay)
+        .mapToObj(
+            day ->
+                shop.services.journal.statements(days(day, day, TenantScope.ALL)).stream()
+                    .mapToInt(each -> each.total(StatementFigure.NET_BY_VALUE_DATE).intValue())
+                    .sum())
+        .toList();
+  }
+
+  @Test
+  void aBankThatReportsTheNextMorningGetsItsDaysRightAndNoClosedDayChanges() {
+    reportPayment("before", invoice(7), 7, -1);
+    List<JournalEntry> closed = entries(0);
+    nextDay();
+    reportPayment("tx", invoice(100), 100, 0);
+    reportRefund("refunded", "tx", 30, 0);
+    nextDay();
+    reportRefund("refund-failed", "tx", 30, 1);
+
+    assertThat(byValueDate(2)).containsExactly(70, 30, 0);
+    assertThat(entries(0)).isEqualTo(closed);
+    Statement first = statement(0);
+    assertThat(first.figures())
+        .map(figure -> figure.title() + " " + first.total(figure))
+        .containsSequence(
+            "Net change 7",
+            "Plus booked later for these days 70",
+            "Less booked for earlier days 7",
+            "Net change by value date 70");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void aTimestampOfTodayOrLaterGivesNoValueDate(int day) {
+    reportPayment("tx", invoice(100), 100, day);
+
+    assertThat(entries(0)).singleElement().extracting(JournalEntry::valueDate).isNull();
+  }
+
+  @Test
+  void stripesEventsHaveTheirOwnTime() {
+    String body =
+        "{'id':'evt_1','type':'payment_intent.succeeded','created':%d,'data':{'object':{'id':'pi_1','amount_received':100,'currency':'eur','metadata':{'orderId':'%s'}}}}";
+    shop.reset(List.of("stripe"));
+    beginAtNoon();
+    shop.deliver(
+        "stripe", TestedOrders.json(body.formatted(noonOf(-2).getEpochSecond(), invoice(100))));
+
+    assertThat(entries(0)).map(JournalEntry::valueDate).containsExactly(firstDay.minusDays(2));
+  }
+
+  @Test
+  void aMergeAndATakenBackRecordCancelOutOnTheDayOfTheWrongRecord() {
+    String order = invoice(100);
+    recordByShop("typo", order, 100);
+    recordRefund(paymentId("typo"), "house", "never", 30L, null);
+    nextDay();
+    reportPayment("tx", order, 100, 0);
+    nextDay();
+
+    correct(new Correction.Merge(paymentId("tx"), paymentId("typo")));
+    takeBack(refundIds().get(0));
+
+    assertThat(byValueDate(2)).containsExactly(100, 0, 0);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {100, 98})
+  void theDayOfTheProvidersConfirmationCounts(int reportedMinor) {
+    nextDay();
+    String order = invoice(100);
+    recordByShop("tx", order, 100);
+    recordRefund(paymentId("tx"), BANK, "re", 30L, null);
+    nextDay();
+
+    for (int delivery = 0; delivery < 2; delivery++) {
+      reportPayment("tx", order, reportedMinor, 0);
+      reportRefund("refunded", "tx", 30, 2);
+    }
+
+    assertThat(byValueDate(2)).containsExactly(reportedMinor, 0, -30);
+  }
+
+  @Test
+  void aReportThatReplacesAMarkHasItsOwnDay() {
+    shop.services.ungated.markRefunded(transfer("tx", "INV", 100), DECISION);
+    nextDay();
+    nextDay();
+
+    reportRefund("refunded", "tx", 100, 1);
+
+    assertThat(byValueDate(2)).containsExactly(100, -100, 0);
+  }
+
+  @Test
+  void aRefundOfAnUnknownPaymentHidesNoUnallocatedMoney() {
+    transfer("tx", "INV", 40);
+    reportRefund("refunded", "from-before", 40, 0);
+    nextDay();
+
+    assertThat(
+            Stream.of(
+                StatementFigure.NET,
+                StatementFigure.UNKNOWN_PAYMENTS,
+                StatementFigure.UNALLOCATED_AT_END))
+        .map(figure -> statement(0).total(figure).intValue())
+        .containsExactly(0, -40, 40);
+    assertThat(statement(1).total(StatementFigure.UNALLOCATED_AT_START)).isEqualTo(40);
+    assertThat(entries(0))
+        .map(JournalEntry::category)
+        .containsExactly(EntryCategory.ORDINARY, EntryCategory.UNKNOWN_PAYMENT);
+  }
+
+  @Test
+  void theUncapturedRestOfAHoldIsNoBadDebt() {
+    String order = shop.placeManualCaptureOrder();
+    String reference = bank.pay(shop.openPaymentPage(order, BANK).orElseThrow());
+    shop.deliverWebhooks();
+    shop.capture(order, 1000L);
+    sendRefunds();
+    webhook(
+        BANK,
+        "dispute-lost",
+        null,
+        "'providerRef':'%s','disputeRef':'dp','amountMinor':70".formatted(reference));
+    correct(new Correction.WriteOff(order, false));
+
+    assertThat(statement(0).total(StatementFigure.NOT_CAPTURED)).isEqualTo(300);
+    assertThat(statement(0).total(StatementFigure.WRITTEN_OFF)).isEqualTo(70);
+  }
+}
