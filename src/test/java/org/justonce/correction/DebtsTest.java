@@ -2,6 +2,10 @@ package org.justonce.correction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.justonce.order.MoneyFixture;
 import org.justonce.order.PlaceResult;
@@ -71,6 +75,25 @@ class DebtsTest extends MoneyFixture {
     transfer("card", order, 20);
 
     assertThat(books(order)).isEqualTo("OPEN paid 50 due 30 refunded 30");
+  }
+
+  @Test
+  void theUpgradeMakesAnOpenOrdersRefundDueAndLeavesAPaidOneAlone() throws IOException {
+    String open = invoice(50, true);
+    transfer("tx", open, 30);
+    report(Change.REFUNDED, "re", null, 10);
+    String paid = invoice(50);
+    transfer("other", paid, 50);
+    tryRefund(paid, 5);
+    sendRefunds();
+    shop.clock.database.execute("UPDATE customer_order SET lost_minor = 0, due_again_until = NULL");
+
+    String migration = Files.readString(Path.of("sql/migration/V81__refunds_of_open_orders.sql"));
+    shop.clock.database.execute(migration.replace(";", ""));
+
+    assertThat(List.of(open, paid))
+        .map(this::books)
+        .containsExactly("OPEN paid 30 due 30 refunded 10", "PAID paid 50 refunded 5");
   }
 
   @Test

@@ -77,7 +77,7 @@ public class PaymentPage extends ReasonForm {
     long pendingMinor = orders.pendingRefundMinor(order.id());
     long heldMinor = Math.max(0, order.balance().netMinor() - pendingMinor);
     return order.status() != OrderStatus.PAID
-            || order.refundedMinor() + pendingMinor == 0
+            || order.refundedMinor() + pendingMinor < getLeftMinor()
             || heldMinor >= order.totalMinor()
         ? null
         : "After refunds, its order holds only %s of %s."
@@ -86,7 +86,7 @@ public class PaymentPage extends ReasonForm {
                 Amounts.format(order.totalMinor(), order.currency()));
   }
 
-  /** Says how little the unapplied payment's order holds after its own refunds; null for none. */
+  /** Says how little the payment's order holds, if as much of it was refunded; otherwise null. */
   public String getOrderHolding() {
     return orderHolding;
   }

@@ -71,6 +71,9 @@ public class RecordForms {
     if (page.getPayment() == null) {
       return page.showError("This payment does not exist. Nothing was changed.");
     }
+    if (!ConsolePage.validateReason(page.getReason())) {
+      return null;
+    }
     boolean isApplied = page.getPart() != null && page.getPart().orderId() != null;
     FormFields fields =
         refundFields(isApplied ? page.getReceipt().whole().provider() : "")

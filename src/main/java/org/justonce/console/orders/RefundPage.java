@@ -74,7 +74,7 @@ public class RefundPage extends ReasonForm {
   }
 
   public String markSucceeded() {
-    String usualProvider = isResolvable() ? "" : refund.map(Refund::sender).orElse("");
+    String usualProvider = refund.map(Refund::sender).orElse("");
     return record(
         RecordForms.refundFields(usualProvider).with("refundRef", providerRefundId),
         RefundRecord.Outcome.DONE);

@@ -279,7 +279,14 @@ public final class LockedReceipt {
     for (ReceiptPart part : receipt.parts()) {
       Payment row = row(part.id());
       if (row.status() == Payment.Status.UNAPPLIED && receipt.isReturned(part)) {
-        Decision decision = Decision.byProvider(row.provider(), "The provider has told of it.");
+        boolean isRecorded =
+            receipt.requests().stream().anyMatch(request -> request.sentBy() != null);
+        Decision decision =
+            Decision.byProvider(
+                row.provider(),
+                isRecorded
+                    ? "An operator has recorded its refund."
+                    : "The provider has told of it.");
         payment(part.id()).end(ResolutionAction.REFUND, decision, StoredInstant.now());
       } else if (row.status() == Payment.Status.REFUNDED
           && part.use() == ReceiptPart.Use.UNALLOCATED

@@ -239,8 +239,8 @@ public record RecordedRefunds(
     MoneyAtRisk risk =
         riskOf(refund, locked, replaced.isPresent() ? -addedMinor : -refund.amountMinor());
     Optional<Refusal> ofOtherTenant =
-        Optional.ofNullable(record.provider())
-            .filter(any -> risk.tenant() != null)
+        Optional.of(sender)
+            .filter(name -> !name.equals(refund.provider()) && risk.tenant() != null)
             .flatMap(name -> providerTenants.rejectionFor(name, risk.tenant()));
     if (ofOtherTenant.isPresent()) {
       return RefundResult.rejected(ofOtherTenant.get());

@@ -20,8 +20,7 @@ import org.justonce.it.rig.TestBed;
 @Tag("landing")
 class RecordsOfMoneyIT {
 
-  private static final String YESTERDAY = LocalDate.now(ZoneOffset.UTC).minusDays(1).toString();
-
+  private final String earlierDay = LocalDate.now(ZoneOffset.UTC).minusDays(2).toString();
   private final String reference = UUID.randomUUID().toString().substring(0, 13);
   private final String bank = "bank-" + reference.substring(0, 8);
   private final Site app;
@@ -40,7 +39,8 @@ class RecordsOfMoneyIT {
 
   /** Sends JSON with single quotes, in which $ref, $bank and $day stand for this test's values. */
   private Answer post(String path, String body) {
-    String json = body.replace("$ref", reference).replace("$bank", bank).replace("$day", YESTERDAY);
+    String json =
+        body.replace("$ref", reference).replace("$bank", bank).replace("$day", earlierDay);
     return operator.post(Api.ADMIN + path, json.replace('\'', '"')).send();
   }
 
@@ -54,7 +54,7 @@ class RecordsOfMoneyIT {
 
   private List<String> journalOfBank() {
     return operator
-        .get(Api.ADMIN + "/journal?valueTo=" + YESTERDAY + "&provider=" + bank)
+        .get(Api.ADMIN + "/journal?valueTo=" + earlierDay + "&provider=" + bank)
         .send()
         .items()
         .stream()
@@ -64,7 +64,7 @@ class RecordsOfMoneyIT {
                     + " "
                     + entry.getInt("amountMinor")
                     + " "
-                    + entry.getString("valueDate").equals(YESTERDAY))
+                    + entry.getString("valueDate").equals(earlierDay))
         .toList();
   }
 
@@ -73,7 +73,7 @@ class RecordsOfMoneyIT {
     String report =
         "{\"provider\":\"%s\",\"providerRef\":\"in\",\"amountMinor\":5000,\"currency\":\"EUR\",\"valueDate\":\"%s\"}";
     app.acme()
-        .post(Api.ORDERS + "/" + order + "/payments", report.formatted(bank, YESTERDAY))
+        .post(Api.ORDERS + "/" + order + "/payments", report.formatted(bank, earlierDay))
         .send()
         .assertStatus(201);
     String path =
@@ -131,7 +131,7 @@ class RecordsOfMoneyIT {
             "newCurrency",
             "eur",
             "valueDate",
-            YESTERDAY,
+            earlierDay,
             "newReason",
             "statement");
     String body =
@@ -185,11 +185,11 @@ class RecordsOfMoneyIT {
             refund,
             "decision",
             "done",
-            Map.of("sentBy", bank, "valueDate", YESTERDAY, "decision:reason", "sent"))
+            Map.of("sentBy", bank, "valueDate", earlierDay, "decision:reason", "sent"))
         .assertStatus(302);
 
     assertThat(journalOfBank()).containsExactly("REFUND -400 true");
-    assertThat(console.read("refunds.xhtml?order=" + order)).containsOnlyOnce("€4.00");
+    assertThat(console.read("refunds.xhtml")).containsOnlyOnce("A-" + reference);
   }
 
   @Test
@@ -222,5 +222,8 @@ class RecordsOfMoneyIT {
     assertThat(console.read(second))
         .contains("holds only €0.00 of €50.00")
         .doesNotContain("Refund it otherwise");
+    assertThat(
+            console.submitOnce(second, "return", "refund", Map.of("return:reason", "twice")).text())
+        .containsPattern("(?s)<dialog.*holds only");
   }
 }
