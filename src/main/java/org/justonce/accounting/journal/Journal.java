@@ -148,9 +148,9 @@ public record Journal(Database database) {
     append(pairs);
   }
 
-  /** The day on which a payment's money moved, as its first entry says; null if it has none. */
-  public LocalDate valueDateOf(String paymentId) {
-    return entriesOf(List.of(paymentId)).stream()
+  /** The day on which a payment or refund moved, as its first entry says; null if it has none. */
+  public LocalDate valueDateOf(String sourceId) {
+    return entriesOf(List.of(sourceId)).stream()
         .findFirst()
         .map(JournalEntry::movedOn)
         .orElse(null);

@@ -99,7 +99,7 @@ public record MoneyFinding(
         """
         SELECT p.id, o.id, %s, p.amount_minor, p.currency FROM payment p JOIN customer_order o ON o.id = p.claimed_order_id
         WHERE p.recorded_at >= ?1 AND p.recorded_at < ?2 AND p.status = 'UNAPPLIED' AND o.status = 'PAID'
-        AND o.refunded_minor >= p.amount_minor AND o.currency = p.currency"""
+        AND p.reason = 'order-state-conflict' AND o.refunded_minor >= p.amount_minor AND o.currency = p.currency"""
             .formatted(NO_ID)),
     ORDER_OWED(ofOrders(OrderBalance.OWED_SQL, OrderBalance.IS_OWED_SQL)),
     /** The excess of a single payment is no finding, because an operator has accepted it. */

@@ -67,6 +67,7 @@ public class PaymentPage extends ReasonForm {
       candidates = candidateFinder.findFor(payment, ConsolePage.request().getParameter("for"));
       orderHolding =
           Optional.ofNullable(payment.claimedOrderId())
+              .filter(any -> "order-state-conflict".equals(payment.reason()))
               .flatMap(order -> orders.find(CurrentCaller.scope(), order))
               .map(this::describeHolding)
               .orElse(null);

@@ -14,6 +14,8 @@ import org.justonce.application.BusinessTime;
 import org.justonce.application.TenantScope;
 import org.justonce.correction.Correction;
 import org.justonce.order.TestedOrders;
+import org.justonce.payment.receipt.Reversal;
+import org.justonce.refund.RefundRecord;
 
 /** Tests the value dates of entries, and the figures that a statement shows apart. */
 class ValueDatesTest extends JournalFixture {
@@ -127,6 +129,30 @@ class ValueDatesTest extends JournalFixture {
     }
 
     assertThat(byValueDate(2)).containsExactly(reportedMinor, 0, -30);
+  }
+
+  @Test
+  void aCorrectedRecordKeepsItsDayUnlessItGetsAnother() {
+    transfer("tx", invoice(100), 100);
+    nextDay();
+    nextDay();
+    recordRefund(paymentId("tx"), "house", "typo", 30L, firstDay);
+    String refund = refundIds().get(0);
+
+    recordResult(
+        refund, new RefundRecord(RefundRecord.Outcome.DONE, "house", "T-1", null, null, false));
+    assertThat(byValueDate(2)).containsExactly(70, 0, 0);
+
+    RefundRecord nextDay =
+        new RefundRecord(
+            RefundRecord.Outcome.DONE, "house", null, null, firstDay.plusDays(1), false);
+    assertThat(List.of(recordResult(refund, nextDay), recordResult(refund, nextDay)))
+        .containsExactly("done", "repeated");
+    assertThat(byValueDate(2)).containsExactly(100, -30, 0);
+    assertThat(receipt().reversals())
+        .filteredOn(Reversal::takesMoney)
+        .map(Reversal::reference)
+        .containsExactly("T-1");
   }
 
   @Test
