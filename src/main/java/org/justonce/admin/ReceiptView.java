@@ -15,6 +15,7 @@ import org.justonce.payment.receipt.Receipt;
 import org.justonce.payment.receipt.ReceiptPart;
 import org.justonce.payment.receipt.RequestedRefund;
 import org.justonce.payment.receipt.Reversal;
+import org.justonce.payment.reversal.PaymentReversalFact;
 
 /**
  * A receipt as an operator may see it. The parts of other tenants, and their shares of refunds and
@@ -38,10 +39,14 @@ public record ReceiptView(Receipt whole, Set<String> visiblePartIds, boolean isO
         .anyMatch(part -> part.orderId() != null && !visiblePartIds.contains(part.id()));
   }
 
-  /** The refunds and disputes, except those that lie wholly on other tenants' parts. */
+  /**
+   * The refunds and disputes, except withdrawn records, and those that lie wholly on other tenants'
+   * parts.
+   */
   public List<Reversal> reversals() {
     return whole.reversals().stream()
         .filter(reversal -> amountMinor(reversal) > 0 || reversal.unassignedMinor() > 0)
+        .filter(reversal -> !reversal.reference().contains(PaymentReversalFact.WITHDRAWN))
         .toList();
   }
 
@@ -64,10 +69,10 @@ public record ReceiptView(Receipt whole, Set<String> visiblePartIds, boolean isO
 
   /** The id of the refund that was requested or recorded here; null for none. */
   public String refundId(Reversal reversal) {
-    return whole.requestsOf(reversal).stream()
+    return whole
+        .requestBookedAs(reversal)
         .filter(request -> visiblePartIds.contains(request.partId()))
         .map(RequestedRefund::id)
-        .findFirst()
         .orElse(null);
   }
 

@@ -65,7 +65,7 @@ public record RecordedPayments(
           () ->
               payments.tryInsertRecorded(fact, tenant)
                   ? book(locks.lock(fact.derivedId()), arrival)
-                  : new ResolutionResult.Refused(PaymentProblem.referenceUsed()));
+                  : plan(fact, operatorsTenant, arrival).execute()); // A concurrent call was first.
     }
     Payment payment = known.get().payment(knownIds.get(0));
     Receipt receipt = known.get().current();

@@ -307,6 +307,10 @@ public class Refund {
     return status == RefundStatus.DONE && reportedAs == ReportedAs.OF_ANY_PAYMENT;
   }
 
+  public boolean isSenderNamed() {
+    return status == RefundStatus.DONE && sentBy != null;
+  }
+
   /** The provider that sends the money. */
   public String sender() {
     return Objects.requireNonNullElse(sentBy, provider);

@@ -3,6 +3,8 @@ package org.justonce.refund;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -99,7 +101,7 @@ class RecordedRefundsTest extends MoneyFixture {
     assertThat(books(order)).isEqualTo("PAID paid 10000 refunded 6981");
 
     assertThat(refundIds())
-        .map(id -> recordResult(id, done(BANK, "T-1")))
+        .map(id -> recordResult(id, done(null, "T-1")))
         .containsExactly("done", "done", "refund-state-conflict");
     assertThat(recordResult(refundIds().get(0), done(BANK, "T-1"))).isEqualTo("repeated");
     assertThat(books(order)).isEqualTo("PAID paid 10000 refunded 3491");
@@ -107,6 +109,29 @@ class RecordedRefundsTest extends MoneyFixture {
 
     report(Change.REFUND_FAILED, "T-1", null, 3490);
     assertThat(statuses()).containsExactly("FAILED", "FAILED", "DONE");
+  }
+
+  @Test
+  void oneTransferForTwoOrdersIsDividedConcurrentlyAndFailsForBoth() {
+    String other = invoice(500);
+    recordRefund(payment, HOUSE, "typed-1", 3000L, null);
+    recordRefund(transfer("other", other, 500), HOUSE, "typed-2", 490L, null);
+    reportByHouse("refunded", "T_1", 3490);
+
+    Queue<String> ids = new ConcurrentLinkedQueue<>(refundIds());
+    try (Rivals threads = new Rivals()) {
+      assertThat(threads.race(2, () -> recordResult(ids.remove(), done(HOUSE, "T_1"))))
+          .containsOnly("done");
+    }
+    reportByHouse("refunded", "T_1", 3490);
+    assertThat(List.of(order, other))
+        .map(this::books)
+        .containsExactly("PAID paid 10000 refunded 3000", "PAID paid 500 refunded 490");
+    assertThat(balanceAt(HOUSE)).isEqualTo("-3490");
+
+    reportByHouse("refund-failed", "T_1", 3490);
+    assertThat(statuses()).containsExactly("FAILED", "FAILED");
+    assertThat(balanceAt(HOUSE)).isEqualTo("0");
   }
 
   @Test

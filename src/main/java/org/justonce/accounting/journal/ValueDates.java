@@ -2,6 +2,7 @@ package org.justonce.accounting.journal;
 
 import java.time.LocalDate;
 import java.util.List;
+import java.util.function.Predicate;
 import org.justonce.payment.Arrival;
 
 /**
@@ -24,11 +25,14 @@ record ValueDates(List<JournalEntry> earlier, List<Change> changes, Arrival arri
             .filter(entry -> entry.kind() == position.subject())
             .filter(entry -> entry.position().isSameMovementAs(position))
             .toList();
-    // A share of a split has no first entry of its own, and takes the day of the whole payment.
+    // A share of a split has no first entry of its own, and takes the day of the whole payment. So
+    // do both sides of a payment's allocation.
+    boolean isPayment = position.subject() == EntryKind.PAYMENT;
     return originals.stream()
         .filter(entry -> entry.position().hasSourceOf(position))
+        .filter(any -> !isPayment || change.kind() == EntryKind.REVERSAL)
         .reduce((older, newer) -> newer)
-        .or(() -> originals.stream().filter(any -> change.kind() == EntryKind.REVERSAL).findFirst())
+        .or(() -> originals.stream().filter(any -> isPayment).findFirst())
         .map(JournalEntry::movedOn)
         .orElse(arrival.valueDate());
   }
@@ -40,11 +44,14 @@ record ValueDates(List<JournalEntry> earlier, List<Change> changes, Arrival arri
       boolean isFromProvider = arrival.door() != null && arrival.door().isFromProvider();
       return position.reversalRef() == null || !isFromProvider;
     }
-    // A provider's report can take the place of "marked as refunded", and may be of another day.
+    // A provider's report can take the place of a merged payment, or of "marked as refunded".
+    Predicate<Change> isReplaced =
+        position.subject() == EntryKind.PAYMENT
+            ? other -> other.kind() == EntryKind.REVERSAL
+            : other -> other.position().reversalRef() == null;
     return change.kind() == EntryKind.ALLOCATION
-        && position.subject() == EntryKind.REFUND
         && changes.stream()
-            .map(Change::position)
-            .anyMatch(other -> other.subject() == EntryKind.REFUND && other.reversalRef() == null);
+            .filter(other -> other.position().subject() == position.subject())
+            .anyMatch(isReplaced);
   }
 }

@@ -101,6 +101,13 @@ public record MoneyFinding(
         WHERE p.recorded_at >= ?1 AND p.recorded_at < ?2 AND p.status = 'UNAPPLIED' AND o.status = 'PAID'
         AND p.reason = 'order-state-conflict' AND o.refunded_minor >= p.amount_minor AND o.currency = p.currency"""
             .formatted(NO_ID)),
+    /** A provider has reported a refund of a payment that has an operator's unconfirmed record. */
+    POSSIBLY_SAME_REFUND(
+        """
+        SELECT r.payment_id, r.order_id, b.id, r.amount_minor, r.currency FROM money_back b JOIN refund r ON r.payment_id = b.payment_id
+        WHERE b.told_at >= ?1 AND b.told_at < ?2 AND b.state = 'DONE' AND b.refund_id IS NULL AND b.amount_minor >= r.amount_minor
+        AND r.status = 'DONE' AND r.ended_by IS NOT NULL AND r.reported_as IS NULL
+        AND NOT EXISTS (SELECT 1 FROM refund x WHERE x.payment_id = b.payment_id AND x.back_ref = b.back_ref)"""),
     ORDER_OWED(ofOrders(OrderBalance.OWED_SQL, OrderBalance.IS_OWED_SQL)),
     /** The excess of a single payment is no finding, because an operator has accepted it. */
     ORDER_OVERPAID(

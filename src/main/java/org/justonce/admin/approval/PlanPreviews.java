@@ -82,7 +82,10 @@ record PlanPreviews(OrderQueries orders, PaymentQueries payments) {
       case MERGE_PAYMENTS -> {
         Optional<ReceiptPart> other =
             otherReceipt(request).flatMap(whole -> whole.part(request.input().paymentId()));
-        yield unappliedMinor(Stream.concat(part.stream(), other.stream()).toList()) - gainMinor;
+        // A payment that was split is no part, and its shares stay as they are.
+        yield part.isEmpty() || other.isEmpty()
+            ? 0
+            : unappliedMinor(List.of(part.get(), other.get())) - gainMinor;
       }
       default -> 0;
     };

@@ -176,6 +176,9 @@ public class OrderPage extends ReasonForm {
   }
 
   static String paymentMessage(OrderView order) {
+    if (order.status() == OrderStatus.CANCELLED) {
+      return "The payment reverses the write-off. The order stays cancelled.";
+    }
     return paymentMessage(Math.max(order.dueMinor(), order.owedMinor()), order.currency());
   }
 

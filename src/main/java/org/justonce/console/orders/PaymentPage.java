@@ -141,6 +141,9 @@ public class PaymentPage extends ReasonForm {
 
   /** Returns the reason why the payment was not applied on arrival, or a dash. */
   public String getUnappliedReason() {
+    if ("order-not-found".equals(payment.reason()) && payment.claimedOrderId() == null) {
+      return "it names no order";
+    }
     return payment.reason() == null ? "–" : Timeline.describeReason(payment.reason());
   }
 

@@ -27,12 +27,13 @@ public class ProviderEventsPage extends PagedList<ProviderEvent> {
           "unreadable",
           "This is not a valid event. Read the body, then ask the provider what it means.",
           "unknown-subject",
-          "No order or payment fits it yet. A refund or dispute counts as soon as an order has its"
-              + " payment. Look at the order, and for the money among the unapplied payments.",
+          "No order or payment fits it yet. A refund or dispute is in the journal, and reaches an order"
+              + " with its payment, or when you record it there under this id. Look at the order, and for the"
+              + " money among the unapplied payments.",
           "other-amount",
           "It names another amount than the refund has, and is not booked; or it is booked, and more"
-              + " was refunded than paid. Compare the order's refunds with the provider's dashboard. Mark a"
-              + " refund as succeeded if any of its money was refunded.",
+              + " was refunded than paid. Compare the order's refunds with the provider's dashboard. Record"
+              + " a refund that is missing, and take back a record that is wrong.",
           "other-account",
           "It is of another account, or its mode (live or test) is not that of the API key. Check which webhooks point here.",
           "refund-doubled",

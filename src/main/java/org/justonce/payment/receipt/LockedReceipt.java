@@ -166,7 +166,8 @@ public final class LockedReceipt {
   /** Adds a refund or dispute, and returns its id; empty if another transaction was first. */
   public Optional<String> tryAddReversal(PaymentReversalFact report, Instant now) {
     Optional<String> reversalId = reversals.tryAdd(report, null, id(), now);
-    String withdrawnPrefix = PaymentReversal.withdrawnPrefix(report.reference());
+    String withdrawnPrefix =
+        PaymentReversal.prefixOf(report.reference(), PaymentReversalFact.WITHDRAWN);
     stored.reversals.values().stream()
         .filter(old -> old.reference().startsWith(withdrawnPrefix))
         .forEach(

@@ -238,22 +238,22 @@ public record Receipt(
         .filter(any -> reversal.isRefund());
   }
 
-  /** Our requests that this refund carries out. An operator may have merged several into it. */
-  public List<RequestedRefund> requestsOf(Reversal reversal) {
+  /** Our request that has this refund's id, or that an operator has recorded as this refund. */
+  public Optional<RequestedRefund> requestBookedAs(Reversal reversal) {
     return requests.stream()
         .filter(
             request ->
                 request.reversalId() == null
                     ? reversal.isRefund() && reversal.reference().equals(request.refundRef())
                     : reversal.id().equals(request.reversalId()))
-        .toList();
+        .findFirst();
   }
 
   /**
    * Whose balance the reversal changes: the provider that an operator has named, or the receipt's.
    */
   public String senderOf(Reversal reversal) {
-    return requestsOf(reversal).stream().anyMatch(request -> request.sentBy() != null)
+    return requestBookedAs(reversal).map(RequestedRefund::sentBy).isPresent()
         ? reversal.provider()
         : provider;
   }

@@ -112,14 +112,15 @@ public class PaymentReversal {
     state = State.FAILED;
     reason = reasonCode;
     PaymentReversalFact failure = toFact();
-    reference = withdrawnPrefix(reference) + id.substring(id.lastIndexOf('-') + 1);
+    reference =
+        prefixOf(reference, PaymentReversalFact.WITHDRAWN) + id.substring(id.lastIndexOf('-') + 1);
     return failure;
   }
 
-  /** How the reference of a withdrawn refund begins. */
-  public static String withdrawnPrefix(String oldReference) {
-    boolean isLong = oldReference.length() > LONGEST_KEPT_REFERENCE;
-    return (isLong ? Sha256.hex(oldReference) : oldReference) + PaymentReversalFact.WITHDRAWN;
+  /** How a reference begins that is derived from this one. A long one is hashed, to leave room. */
+  public static String prefixOf(String reference, String marker) {
+    return (reference.length() > LONGEST_KEPT_REFERENCE ? Sha256.hex(reference) : reference)
+        + marker;
   }
 
   /** Gives its events other ids than those of a withdrawn refund with this reference and amount. */

@@ -38,6 +38,9 @@ public record PaymentReversalFact(
   /** This is in the reference of a refund that an operator has recorded, and then withdrawn. */
   public static final String WITHDRAWN = "#withdrawn-";
 
+  /** This is in the reference of a refund that an operator has split off a larger report. */
+  public static final String PART = "#part-";
+
   /**
    * The optional fields. Each is null when the provider omits it or sends an unreadable value.
    *
@@ -172,6 +175,12 @@ public record PaymentReversalFact(
     PaymentFact money =
         new PaymentFact(provider, providerRef, payment.orderId(), amountMinor, payment.currency());
     return new PaymentReversalFact(change, money, reference, refundId, details);
+  }
+
+  /** The same report about a part of its amount, which has this reference. */
+  public PaymentReversalFact ofPart(String partReference, long amountMinor) {
+    return new PaymentReversalFact(
+        change, payment.withAmount(amountMinor), partReference, null, details);
   }
 
   /** The order that the report names; null if it names none, or something that is no order id. */

@@ -2,6 +2,7 @@ package org.justonce.payment.reversal;
 
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
+import jakarta.persistence.LockModeType;
 import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.List;
@@ -34,6 +35,13 @@ public record PaymentReversalStore(@LayersUnit EntityManager entityManager, Data
     return find(provider, Kind.REFUND, refundRef);
   }
 
+  /** As {@link #find(String, String)}, but locks the refund, and reads it again. */
+  public Optional<PaymentReversal> lock(String provider, String refundRef) {
+    Optional<PaymentReversal> found = find(provider, refundRef);
+    found.ifPresent(refund -> entityManager.refresh(refund, LockModeType.PESSIMISTIC_WRITE));
+    return found;
+  }
+
   private Optional<PaymentReversal> find(String provider, Kind kind, String reference) {
     return entityManager
         .createQuery(
@@ -46,6 +54,23 @@ public record PaymentReversalStore(@LayersUnit EntityManager entityManager, Data
         .setParameter("references", Nfc.storedForms(reference))
         .getResultStream()
         .findFirst();
+  }
+
+  /**
+   * Returns the report once for each part into which operators have divided its refund, with that
+   * part's reference and amount. An undivided refund has one part.
+   */
+  public List<PaymentReversalFact> partsOf(PaymentReversalFact report) {
+    entityManager.flush();
+    String prefix = PaymentReversal.prefixOf(report.reference(), PaymentReversalFact.PART);
+    String sql =
+        "SELECT back_ref, amount_minor FROM money_back WHERE provider = ? AND kind = 'REFUND' AND (back_ref = ? OR back_ref LIKE ? ESCAPE '!') ORDER BY id";
+    return database.readWithoutWaiting(
+        sql,
+        row -> report.ofPart(row.getString(1), row.getLong(2)),
+        report.payment().provider(),
+        report.reference(),
+        prefix.replaceAll("[!%_]", "!$0") + "%");
   }
 
   /**

@@ -25,7 +25,6 @@ import org.justonce.payment.PaymentStore;
 import org.justonce.payment.receipt.LockedReceipt;
 import org.justonce.payment.receipt.Receipt;
 import org.justonce.payment.receipt.ReceiptPart;
-import org.justonce.payment.receipt.RequestedRefund;
 import org.justonce.payment.receipt.Reversal;
 import org.justonce.payment.receipt.ReversalAssignment;
 import org.justonce.payment.reversal.PaymentReversal;
@@ -75,6 +74,20 @@ public record PaymentReversalService(
    */
   public PaymentReversalResult record(PaymentReversalFact fact, Arrival arrival) {
     database.connect();
+    PaymentReversalResult result = recordUndivided(fact, arrival);
+    // One transfer may have carried several refunds, among which an operator has divided it.
+    List<PaymentReversalFact> parts =
+        result == AMOUNT_MISMATCH ? reversals.partsOf(fact) : List.of();
+    long sumMinor = parts.stream().mapToLong(part -> part.payment().amountMinor()).sum();
+    if (parts.size() < 2 || sumMinor != fact.payment().amountMinor()) {
+      return result;
+    }
+    List<PaymentReversalResult> results =
+        parts.stream().map(part -> recordUndivided(part, arrival)).toList();
+    return results.stream().filter(each -> each != RECORDED).findFirst().orElse(RECORDED);
+  }
+
+  private PaymentReversalResult recordUndivided(PaymentReversalFact fact, Arrival arrival) {
     Optional<String> ofRecord = refunds.paymentOfRecord(fact);
     if (ofRecord.isPresent()) {
       return recordOnReceipt(fact, ofRecord.get(), arrival);
@@ -188,7 +201,7 @@ public record PaymentReversalService(
     Instant now = StoredInstant.now();
     earlier
         .filter(Reversal::takesMoney)
-        .ifPresent(refund -> confirmRecords(refund, fact, receipt, arrival));
+        .ifPresent(refund -> confirmRecord(refund, fact, receipt, arrival));
     Optional<PaymentReversal> booked = report.booked();
     Optional<String> changedId =
         booked.isEmpty()
@@ -219,20 +232,23 @@ public record PaymentReversalService(
     return PaymentReversalResult.ofBooked(assigned, before, after);
   }
 
-  /** The provider's report confirms what operators have recorded as this refund, or fails it. */
-  private void confirmRecords(
+  /** The provider's report confirms what an operator has recorded as this refund, or fails it. */
+  private void confirmRecord(
       Reversal booked, PaymentReversalFact fact, LockedReceipt receipt, Arrival arrival) {
-    for (RequestedRefund request : receipt.current().requestsOf(booked)) {
-      Refund refund = refunds.find(request.id()).orElseThrow();
-      if (fact.change() == Change.REFUND_FAILED && request.reversalId() != null) {
-        refund.endAsReported(fact, StoredInstant.now());
-      } else if (fact.change() == Change.REFUNDED && refund.isUnconfirmed()) {
-        boolean namesPayment =
-            payments.find(fact.payment()).filter(row -> receipt.contains(row.id())).isPresent();
-        refund.confirm(
-            namesPayment ? Refund.ReportedAs.OF_THIS_PAYMENT : Refund.ReportedAs.OF_ANY_PAYMENT);
-        orders.journal().correctValueDate(booked.id(), arrival);
-      }
+    Refund refund =
+        receipt
+            .current()
+            .requestBookedAs(booked)
+            .flatMap(request -> refunds.find(request.id()))
+            .orElse(null);
+    if (refund != null && fact.change() == Change.REFUND_FAILED) {
+      refund.endAsReported(fact, StoredInstant.now());
+    } else if (refund != null && refund.isUnconfirmed()) {
+      boolean namesPayment =
+          payments.find(fact.payment()).filter(row -> receipt.contains(row.id())).isPresent();
+      refund.confirm(
+          namesPayment ? Refund.ReportedAs.OF_THIS_PAYMENT : Refund.ReportedAs.OF_ANY_PAYMENT);
+      orders.journal().correctValueDate(booked.id(), arrival);
     }
   }
 

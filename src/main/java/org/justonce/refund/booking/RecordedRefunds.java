@@ -67,8 +67,10 @@ public record RecordedRefunds(
       return RefundResult.rejected(
           new Refusal(OrderProblem.REFUND_NOT_FOUND, "No refund has the id '" + id + "'."));
     }
-    RefundRecording recording =
-        new RefundRecording(this, refund, results.lock(refund), record, decision);
+    LockedReceipt receipt = results.lock(refund);
+    // A record whose provider was named can be corrected without naming it again.
+    RefundRecord named = refund.isSenderNamed() ? record.orSentBy(refund.sender()) : record;
+    RefundRecording recording = new RefundRecording(this, refund, receipt, named, decision);
     if (recording.isRepeat()) {
       return Plan.repeated(() -> new RefundResult.Repeated(refund));
     }

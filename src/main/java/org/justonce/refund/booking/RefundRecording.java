@@ -4,7 +4,6 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.justonce.application.Refusal;
 import org.justonce.order.OrderProblem;
 import org.justonce.order.OrderStore;
@@ -50,9 +49,15 @@ record RefundRecording(
     }
     return sender().equals(refund.sender())
         && (record.refundRef() == null
-            || booked().map(Reversal::reference).equals(Optional.of(record.refundRef())))
+            || booked().map(Reversal::reference).filter(this::isRecordedReference).isPresent())
         && (record.valueDate() == null
             || earlierValueDate().stream().allMatch(record.valueDate()::equals));
+  }
+
+  private boolean isRecordedReference(String reference) {
+    return reference.equals(record.refundRef())
+        || reference.startsWith(
+            PaymentReversal.prefixOf(record.refundRef(), PaymentReversalFact.PART));
   }
 
   /** By naming the provider, an operator can complete a failed refund, or replace a record. */
@@ -114,7 +119,8 @@ record RefundRecording(
 
   private Optional<PaymentReversal> findReport(String refundRef) {
     if (refundRef != null) {
-      return services.reversals().find(sender(), refundRef);
+      // A report of an unknown payment is not guarded by the receipt's lock.
+      return services.reversals().lock(sender(), refundRef);
     }
     return isAwaited() && sender().equals(refund.provider())
         ? services.results().findReportWithoutRequest(refund, locked.current())
@@ -157,20 +163,18 @@ record RefundRecording(
 
   /**
    * Whether the reported refund can include this one. It is of this receipt or of no known payment,
-   * and other requests leave enough of it.
+   * is large enough, and is no other request's.
    */
   private boolean canInclude(PaymentReversal report) {
     boolean isOfUnknownPayment =
         services.receipts().paymentOfReversal(report.id()).isEmpty()
             && (report.isBookedOn(null) || report.isBookedOn(refund.orderId()));
-    long takenMinor =
-        refundsOf(report.id())
-            .filter(other -> !other.id().equals(refund.id()))
-            .mapToLong(Refund::amountMinor)
-            .sum();
-    return (isOfUnknownPayment || locked.current().reversal(report.id()).isPresent())
+    Optional<Reversal> onReceipt = locked.current().reversal(report.id());
+    return (isOfUnknownPayment || onReceipt.isPresent())
+        && onReceipt.flatMap(locked.current()::requestBookedAs).stream()
+            .allMatch(request -> request.id().equals(refund.id()))
         && report.toFact().payment().currency().equals(refund.currency())
-        && takenMinor + refund.amountMinor() <= report.amountMinor();
+        && refund.amountMinor() <= report.amountMinor();
   }
 
   /** A pending refund was checked when it was requested. */
@@ -207,17 +211,21 @@ record RefundRecording(
   private void mergeInto(PaymentReversal report, Arrival arrival) {
     boolean isOfUnknownPayment =
         record.provider() != null && locked.current().reversal(report.id()).isEmpty();
-    ReportedAs reportedAs =
-        isOfUnknownPayment || refundsOf(report.id()).anyMatch(Refund::isPlacedByOperator)
-            ? ReportedAs.OF_ANY_PAYMENT
-            : ReportedAs.OF_THIS_PAYMENT;
-    if (isOfUnknownPayment) {
-      locked.linkReversal(report.id(), partId());
+    boolean isLarger = report.amountMinor() > refund.amountMinor();
+    PaymentReversal own =
+        isLarger
+            ? new ReportSplit(services, locked, Arrival.byOperator(decision))
+                .splitOff(report, refund.amountMinor())
+            : report;
+    if (isLarger || isOfUnknownPayment) {
+      locked.linkReversal(own.id(), partId());
     }
-    // A report of several refunds keeps its id to itself, because its amount fits none of them.
-    refund.recordRefundRef(
-        report.amountMinor() == refund.amountMinor() ? report.reference() : refund.id());
-    refund.recordAs(report.id(), record.provider(), reportedAs, StoredInstant.now());
+    refund.recordRefundRef(own.reference());
+    refund.recordAs(
+        own.id(),
+        record.provider(),
+        isOfUnknownPayment ? ReportedAs.OF_ANY_PAYMENT : ReportedAs.OF_THIS_PAYMENT,
+        StoredInstant.now());
     if (refund.orderId() != null) {
       services
           .results()
@@ -240,9 +248,9 @@ record RefundRecording(
               "Only an operator's record can be taken back, and only until a provider reports it as a refund of this payment."));
     }
     return planned(
-        riskOf(booked.amountMinor()),
+        riskOf(refund.amountMinor()),
         () -> {
-          refundsOf(booked.id()).forEach(each -> each.takeBack(decision));
+          refund.takeBack(decision);
           if (isUnconfirmed) {
             withdraw(booked, Refund.FAILED_BY_OPERATOR);
           } else {
@@ -260,11 +268,11 @@ record RefundRecording(
 
   /** The reversal as which the refund counts now. */
   private Optional<Reversal> booked() {
-    return locked.current().reversals().stream()
+    Receipt receipt = locked.current();
+    return receipt.reversals().stream()
         .filter(
             reversal ->
-                reversal.takesMoney()
-                    && refundsOf(reversal.id()).anyMatch(other -> other.id().equals(refund.id())))
+                reversal.takesMoney() && receipt.requestBookedAs(reversal).equals(request()))
         .findFirst();
   }
 
@@ -277,13 +285,6 @@ record RefundRecording(
 
   private Optional<LocalDate> earlierValueDate() {
     return earlierRecord().map(earlier -> services.orders().journal().valueDateOf(earlier.id()));
-  }
-
-  private Stream<Refund> refundsOf(String reversalId) {
-    Receipt receipt = locked.current();
-    return receipt.reversal(reversalId).stream()
-        .flatMap(reversal -> receipt.requestsOf(reversal).stream())
-        .flatMap(request -> services.refunds().find(request.id()).stream());
   }
 
   private String sender() {
@@ -305,7 +306,7 @@ record RefundRecording(
 
   /** The whole refund is at risk, whatever its order gains or loses by this decision. */
   private MoneyAtRisk riskOf(long gainMinor) {
-    long minor = Math.max(refund.amountMinor(), gainMinor);
+    long minor = refund.amountMinor();
     OrderStore orders = services.orders();
     return orders
         .lock(refund.orderId())

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Instant;
 import java.time.LocalTime;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -112,6 +113,12 @@ class ValueDatesTest extends JournalFixture {
     takeBack(refundIds().get(0));
 
     assertThat(byValueDate(2)).containsExactly(100, 0, 0);
+    assertThat(entries(2))
+        .as("the order keeps the money on that day too")
+        .map(JournalEntry::valueDate)
+        .filteredOn(Objects::nonNull)
+        .hasSize(4)
+        .containsOnly(firstDay);
   }
 
   @ParameterizedTest

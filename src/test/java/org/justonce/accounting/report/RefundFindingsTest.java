@@ -9,6 +9,7 @@ import org.justonce.order.MoneyFixture;
 import org.justonce.payment.AmountRule;
 import org.justonce.payment.reversal.PaymentReversalFact.Change;
 import org.justonce.platform.Transactions;
+import org.justonce.refund.RefundRecord;
 
 /** Tests the money check's findings about orders whose payments were refunded. */
 class RefundFindingsTest extends MoneyFixture {
@@ -36,6 +37,18 @@ class RefundFindingsTest extends MoneyFixture {
 
     correct(new Correction.Move(paymentId("tx"), null, AmountRule.MUST_FIT));
     assertThat(findings()).containsExactly("ORDER_OWED 30");
+  }
+
+  @Test
+  void aRecordBesideAProvidersRefundIsFoundUntilTheyAreMerged() {
+    recordRefund(transfer("tx", invoice(100), 100), BANK, "typo", 30L, null);
+    assertThat(findings()).isEmpty();
+
+    report(Change.REFUNDED, "re", null, 35);
+    assertThat(findings()).containsExactly("POSSIBLY_SAME_REFUND 30");
+
+    recordResult(refundIds().get(0), new RefundRecord(RefundRecord.Outcome.DONE, "re"));
+    assertThat(findings()).isEmpty();
   }
 
   @Test

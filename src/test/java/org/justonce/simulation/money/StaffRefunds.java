@@ -99,12 +99,14 @@ final class StaffRefunds {
             LongStream.of(amountsMinor)
                 .forEach(minor -> ids.add(record(part, byBank("typo-" + minor, minor)))),
         this::report);
+    // Without a report, two records are right as they are.
     if (bank.isReporting() || ids.size() == 1) {
-      ids.forEach(id -> commands.recordResult(id, byBank(REF, null)));
-    } else {
-      // Without a report, the two records are right as they are.
+      ids.forEach(id -> commands.recordResult(id, done(HouseBank.NAME, REF, null, null)));
+    }
+    if (ids.size() > 1) {
       payment.reversals.remove(payment.reversals.size() - 1);
-      LongStream.of(amountsMinor).forEach(minor -> addToTruth("typo-" + minor, minor));
+      addToTruth(bank.isReporting() ? REF + "#part-2" : "typo-" + amountsMinor[0], amountsMinor[0]);
+      addToTruth(bank.isReporting() ? REF : "typo-" + amountsMinor[1], amountsMinor[1]);
     }
     if (bank.isReporting()) {
       report();
