@@ -6,7 +6,6 @@ import static org.justonce.correction.CorrectionResult.rejected;
 import static org.justonce.correction.CorrectionResult.repeated;
 
 import jakarta.inject.Inject;
-import java.time.LocalDate;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -92,21 +91,22 @@ public record PaymentMerges(
     orders.lock(kept.relatedOrderId()).ifPresent(own -> effects.add(own.effectOf(changeMinor, 0)));
     effects.addAll(allocations.effectsOfUnapplying(duplicate));
     Arrival arrival = Arrival.byOperator(decision);
+    // The report's own entry is then reversed, so the kept payment must take its day.
+    boolean isConfirmedInReceipt = pair.isOneReceipt() && pair.isConfirmation();
     return planned(
         List.copyOf(effects),
         Math.max(kept.amountMinor(), duplicate.amountMinor()),
         kept.currency(),
         () -> {
           LockedReceipt ofDuplicate = locked.get(duplicate.id());
-          // Within one receipt the report's entry is reversed, so the kept payment takes its day.
-          boolean takesDay = pair.isOneReceipt() && pair.isConfirmation();
-          LocalDate reportedDay = takesDay ? orders.journal().valueDateOf(duplicate.id()) : null;
           pair.copiedReversals().forEach(copy -> bookkeeper.remove(ofDuplicate, copy, arrival));
           allocations.unapply(duplicate, decision);
           LockedReceipt joint = joinReceipts(pair, locked.get(kept.id()), ofDuplicate, arrival);
           allocations.merge(joint, kept, duplicate, lowerMinor, decision, arrival);
           bookkeeper.book(joint, arrival);
-          orders.journal().correctValueDate(kept.id(), arrival.withValueDate(reportedDay));
+          if (isConfirmedInReceipt) {
+            bookkeeper.copyValueDate(duplicate, kept, arrival);
+          }
         });
   }
 

@@ -7,7 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.justonce.accounting.journal.Journal;
 import org.justonce.payment.Arrival;
+import org.justonce.payment.Payment;
 import org.justonce.payment.PaymentOutcome;
 import org.justonce.payment.hold.AuthorizationStore;
 import org.justonce.payment.hold.PaymentAuthorization;
@@ -113,6 +115,13 @@ public record ReceiptBookkeeper(
   private void takeFromOrders(LockedReceipt receipt, Reversal reversal) {
     updateOrders(receipt, receipt.current().with(reversal.withShares(Map.of())), Optional.empty());
     orders.flush();
+  }
+
+  /** Gives a shop's or an operator's payment the value date of the report that confirms it. */
+  public void copyValueDate(Payment report, Payment confirmed, Arrival arrival) {
+    Journal journal = orders.journal();
+    journal.correctValueDate(
+        confirmed.id(), arrival.withValueDate(journal.valueDateOf(report.id())));
   }
 
   /** Recomputes what is refunded, disputed and lost. The given receipts are not loaded again. */

@@ -201,6 +201,10 @@ public record MoneyRequest(Kind kind, String targetId, JsonObject details, Strin
         decision.note());
   }
 
+  public boolean hasDetails() {
+    return !details.isEmpty();
+  }
+
   /** Whether the request takes an operator's record of a refund back. */
   public boolean takesBack() {
     return details.containsKey(RefundRecord.OUTCOME);

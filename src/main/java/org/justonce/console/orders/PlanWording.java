@@ -39,8 +39,7 @@ public class PlanWording {
       case MARK_PAYMENT_REFUNDED ->
           "Records that %s was refunded%s. It sends no money."
               .formatted(
-                  plan.request().details().isEmpty() ? "the payment" : "this amount",
-                  withValueDate(plan));
+                  plan.request().hasDetails() ? "this amount" : "the payment", withValueDate(plan));
       case DISMISS_PAYMENT -> "Records that no money has arrived with this payment.";
       case MARK_REFUND_DONE ->
           "Records that the customer has this refund%s. It sends no money."
@@ -57,7 +56,7 @@ public class PlanWording {
               : "Moves the payment. It sends no money, and a paid order stays paid.";
       case MERGE_PAYMENTS -> "Counts the two payments as one, with the provider's amount.";
       case WRITE_OFF ->
-          plan.request().details().isEmpty()
+          !plan.request().hasDetails()
               ? "Gives up this debt. The order then counts as paid, which is final."
               : "Gives up this debt. The order is cancelled, and its units stay sold.";
       case ASSIGN_REVERSAL -> "Divides the refund or dispute anew. It sends no money.";

@@ -18,6 +18,7 @@ class ReservedUnitsTest {
 
   private static final String BEFORE_THE_TRIGGERS = "67";
   private static final String BEFORE_THE_BACKFILL = "70";
+  private static final String THE_BACKFILL = "71";
 
   private DataSource database;
   private Rows rows;
@@ -70,7 +71,7 @@ class ReservedUnitsTest {
         Statement statement = oldNode.createStatement()) {
       oldNode.setAutoCommit(false);
       statement.execute(payment("b"));
-      SchemaMigration.migrate(database, false);
+      migrateTo(THE_BACKFILL);
       assertThat(reserved()).isEqualTo(4_320);
       oldNode.commit();
     }

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /** Draws scenarios at random, and prefers the pairs of values that have not occurred yet. */
 final class Scenarios {
   /** Enough scenarios for every possible pair of values. */
-  static final int DEFAULT_COUNT = 230;
+  static final int DEFAULT_COUNT = 260;
 
   private final Set<Set<Enum<?>>> missingPairs = possiblePairs();
   private final Random random;
