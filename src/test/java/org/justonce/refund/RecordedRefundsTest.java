@@ -1,10 +1,15 @@
 package org.justonce.refund;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -191,6 +196,45 @@ class RecordedRefundsTest extends MoneyFixture {
     assertThat(takeBack(refundIds().get(0))).isEqualTo("done");
     assertThat(books(order)).isEqualTo("PAID paid 10000");
     assertThat(balanceAt(HOUSE)).isEqualTo("-3000");
+  }
+
+  @Test
+  void aFailureThatArrivesWhileItsRefundIsMergedReachesTheOrder() {
+    recordRefund(payment, HOUSE, "typed", 3000L, null);
+    reportByHouse("refunded", "T-1", 3000);
+
+    reportWhileRecording("refund-failed", done(HOUSE, "T-1"));
+
+    assertThat(books(order)).isEqualTo("PAID paid 10000");
+    assertThat(statuses()).containsExactly("FAILED");
+    assertThat(balanceAt(HOUSE)).isEqualTo("0");
+  }
+
+  @Test
+  void aReportThatArrivesWhileItsRecordIsTakenBackIsOfAnUnknownPayment() {
+    recordRefund(payment, HOUSE, "T-1", 3000L, null);
+
+    reportWhileRecording("refunded", new RefundRecord(RefundRecord.Outcome.TAKEN_BACK, null));
+
+    assertThat(books(order)).isEqualTo("PAID paid 10000");
+    assertThat(List.of(balanceAt(BANK), balanceAt(HOUSE))).containsExactly("10000", "-3000");
+  }
+
+  /** The report of "T-1" waits for a lock of the operator, whose transaction commits first. */
+  private void reportWhileRecording(String type, RefundRecord record) {
+    String refund = refundIds().get(0);
+    try (Rivals threads = new Rivals()) {
+      Rivals.result(
+          shop.services.transactions.commit(
+              () -> {
+                shop.services.recordedRefunds.planResult(refund, record, DECISION).execute();
+                Future<Object> report =
+                    threads.start(Executors.callable(() -> reportByHouse(type, "T-1", 3000)));
+                assertThatThrownBy(() -> report.get(300, TimeUnit.MILLISECONDS))
+                    .isInstanceOf(TimeoutException.class);
+                return report;
+              }));
+    }
   }
 
   @Test

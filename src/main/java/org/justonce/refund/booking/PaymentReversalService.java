@@ -88,26 +88,27 @@ public record PaymentReversalService(
   }
 
   private PaymentReversalResult recordUndivided(PaymentReversalFact fact, Arrival arrival) {
-    Optional<String> ofRecord = refunds.paymentOfRecord(fact);
-    if (ofRecord.isPresent()) {
-      return recordOnReceipt(fact, ofRecord.get(), arrival);
-    }
     PaymentFact money = fact.payment();
-    Optional<Payment> payment = payments.find(money);
-    if (payment.isEmpty()) {
-      // The payment may arrive while this waits for its order.
+    Optional<String> ofRecord = refunds.paymentOfRecord(fact);
+    Optional<String> paymentId = ofRecord.or(() -> payments.find(money).map(Payment::id));
+    if (paymentId.isEmpty()) {
+      // While this waits, the payment may arrive, or an operator may put the refund on a payment.
       orders.lock(money.orderId());
-      payment = payments.find(money);
+      reversals.lock(money.provider(), fact.reference());
+      return refunds.paymentOfRecord(fact).isEmpty() && payments.find(money).isEmpty()
+          ? recordWithoutPayment(fact, arrival)
+          : recordUndivided(fact, arrival);
     }
-    return payment.isPresent()
-        ? recordOnReceipt(fact, payment.get().id(), arrival)
-        : recordWithoutPayment(fact, arrival);
+    LockedReceipt receipt = locks.lock(paymentId.get(), money.orderId()).orElseThrow();
+    // The operator may have taken the record back while this waited.
+    return ofRecord.isEmpty() || ofRecord.equals(refunds.paymentOfRecord(fact))
+        ? recordOnReceipt(fact, receipt, paymentId.get(), arrival)
+        : recordUndivided(fact, arrival);
   }
 
   private PaymentReversalResult recordOnReceipt(
-      PaymentReversalFact fact, String paymentId, Arrival arrival) {
+      PaymentReversalFact fact, LockedReceipt receipt, String paymentId, Arrival arrival) {
     PaymentFact money = fact.payment();
-    LockedReceipt receipt = locks.lock(paymentId, money.orderId()).orElseThrow();
     Receipt before = receipt.current();
     if (!fact.change().isDispute()
         && !before.currency().equals(money.currency())
