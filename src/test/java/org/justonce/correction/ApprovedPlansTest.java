@@ -354,6 +354,32 @@ class ApprovedPlansTest extends MoneyFixture {
     assertThat(books(order)).isEqualTo("CANCELLED writtenOff 501");
   }
 
+  @Test
+  void aRequestWhoseDetailsAnOlderNodeWouldIgnoreHasAnUnknownKindWhileItWaits() {
+    String order = invoice(2000);
+    transfer("tx", order, 2000);
+    bank.rejectedAmounts.add(600);
+    tryRefund(order, 600);
+    sendRefunds();
+    RefundRecord byBank =
+        new RefundRecord(RefundRecord.Outcome.DONE, "house", null, null, null, false);
+    List<Approval> requests =
+        List.of(
+            submit(new Correction.WriteOff(invoice(501), true)).orElseThrow(),
+            runAs(
+                    finance("ann"),
+                    () -> gate.dualControl().resolveRefund(refundIds().get(0), byBank, DECISION))
+                .approval()
+                .orElseThrow());
+    String kinds = "SELECT kind FROM approval ORDER BY id";
+    assertThat(shop.services.queryStrings(kinds))
+        .containsExactly("WRITE_OFF+", "MARK_REFUND_DONE+");
+
+    assertThat(requests).map(this::approve).containsOnly(Approval.Status.APPROVED);
+
+    assertThat(shop.services.queryStrings(kinds)).containsExactly("WRITE_OFF", "MARK_REFUND_DONE");
+  }
+
   private static ApiClient finance(String name) {
     return new ApiClient(name, null, Set.of(Roles.FINANCE), name, "test");
   }
