@@ -244,6 +244,18 @@ class ConfirmedPlansTest extends MoneyFixture {
   }
 
   @Test
+  void aPlanThatMovesARefundOfAnOpenOrderDoesNotSayWhatStaysDue() {
+    String order = invoice(100, true);
+    String payment = transfer("tx", order, 60);
+    report(Change.REFUNDED, "re", order, 20);
+    Correction move = new Correction.Move(payment, invoice(100), AmountRule.PART_PAYMENT);
+
+    assertThat(figures(plan(correction(move))))
+        .contains("Loses 60", "Gets 60")
+        .doesNotContain("Stays due");
+  }
+
+  @Test
   void anAssignmentShowsEachOrdersShare() {
     List<String> orders = splitTransfer(150, 100, 50);
     report(Change.REFUNDED, "re", orders.get(0), 30);

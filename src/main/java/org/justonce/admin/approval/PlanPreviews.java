@@ -5,10 +5,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.justonce.admin.approval.MoneyRequest.Kind;
 import org.justonce.admin.approval.PlanPreview.Line;
 import org.justonce.application.TenantScope;
+import org.justonce.order.OrderStatus;
+import org.justonce.order.OrderView;
 import org.justonce.order.plan.MoneyAtRisk;
 import org.justonce.order.plan.OrderEffect;
 import org.justonce.order.query.OrderQueries;
@@ -17,6 +21,7 @@ import org.justonce.payment.PaymentConfirmation;
 import org.justonce.payment.receipt.OrderBalance;
 import org.justonce.payment.receipt.Receipt;
 import org.justonce.payment.receipt.ReceiptPart;
+import org.justonce.payment.receipt.Reversal;
 import org.justonce.payment.reversal.PaymentReversalFact.State;
 import org.justonce.security.CurrentCaller;
 
@@ -31,11 +36,11 @@ record PlanPreviews(OrderQueries orders, PaymentQueries payments) {
             : payments.receiptOf(request.targetId());
     Optional<ReceiptPart> part = receipt.flatMap(whole -> whole.part(request.targetId()));
     long reversedMinor = part.map(own -> receipt.get().reversedMinor(own)).orElse(0L);
-    // Which order lacks the money of a lost dispute is decided only when the receipt is booked.
-    boolean movesLostDispute =
+    Set<State> reversalStates =
         Stream.concat(receipt.stream(), otherReceipt(request).stream())
             .flatMap(whole -> whole.reversals().stream())
-            .anyMatch(reversal -> reversal.state() == State.LOST);
+            .map(Reversal::state)
+            .collect(Collectors.toSet());
     Map<String, OrderEffect> byOrder = new LinkedHashMap<>();
     risk.effects().forEach(effect -> byOrder.merge(effect.orderId(), effect, OrderEffect::plus));
     return new PlanPreview(
@@ -47,28 +52,36 @@ record PlanPreviews(OrderQueries orders, PaymentQueries payments) {
         byOrder.values().stream()
             .filter(effect -> CurrentCaller.scope().includes(effect.tenant()))
             .filter(effect -> kind.showsOrder(effect))
-            .map(effect -> lineOf(kind, effect, movesLostDispute))
+            .map(effect -> lineOf(kind, effect, reversalStates))
             .toList(),
         Math.max(0, remainderMinor(request, risk, part) - reversedMinor),
         reversedMinor,
         needsApproval);
   }
 
-  private Line lineOf(Kind kind, OrderEffect effect, boolean movesLostDispute) {
+  private Line lineOf(Kind kind, OrderEffect effect, Set<State> reversalStates) {
     if (kind == Kind.CANCEL_ORDER || kind == Kind.CAPTURE) {
       return new Line(effect, 0L, 0);
     }
+    OrderView order = orders.find(TenantScope.ALL, effect.orderId()).orElseThrow();
+    OrderBalance before = order.balance();
+    // What is due again after a lost dispute, or after a refund of an open order, is calculated
+    // only when the receipt is booked.
+    boolean isOpen = order.status() == OrderStatus.INVENTORY_RESERVED;
+    boolean movesRefund =
+        kind.endsRefund()
+            || kind == Kind.MARK_PAYMENT_REFUNDED
+            || reversalStates.contains(State.DONE);
+    boolean isDueUnknown =
+        reversalStates.contains(State.LOST) || (movesRefund && (isOpen || before.lostMinor() > 0));
     if (kind.isAboutReversal()) {
-      // A recorded refund of an unpaid order changes what is due, as a lost dispute does.
-      boolean isDueKnown = !movesLostDispute && kind != Kind.MARK_PAYMENT_REFUNDED;
-      return new Line(effect, isDueKnown ? effect.outstandingMinor() : null, 0);
+      return new Line(effect, isDueUnknown ? null : effect.outstandingMinor(), 0);
     }
-    OrderBalance before = orders.find(TenantScope.ALL, effect.orderId()).orElseThrow().balance();
     OrderBalance after = before.plus(effect.amountMinor(), effect.writeOffMinor());
     return new Line(
         // Money that arrives after all takes back a write-off, which the effect does not say.
         effect.withWriteOff(after.writtenOffMinor() - before.writtenOffMinor()),
-        movesLostDispute ? null : after.outstandingMinor(),
+        isDueUnknown ? null : after.outstandingMinor(),
         Math.max(0, effect.amountMinor() - before.collectibleMinor()));
   }
 

@@ -83,7 +83,7 @@ class PartialPaymentsIT {
     String order = placeOrder(true);
     String acceptingBody = Api.applyTo(order).replaceFirst("\\{", "{\"acceptDifference\":true,");
     assertThat(operator.resolve(payment, acceptingBody).send().status()).isEqualTo(200);
-    assertThat(balance(order)).isEqualTo("INVENTORY_RESERVED paid 400 due 600");
+    assertThat(balance(order)).isEqualTo("INVENTORY_RESERVED paid 400 due 620");
   }
 
   @Test

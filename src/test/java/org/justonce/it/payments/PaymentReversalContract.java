@@ -202,7 +202,8 @@ abstract class PaymentReversalContract {
                     .formatted(TestArchive.sku(97), TestArchive.sku(0), id))
             .send()
             .orderId();
-    for (long part : List.of(3L * Api.PRICE, 7L)) {
+    // The second part pays the postage, and what was refunded of the first.
+    for (long part : List.of(3L * Api.PRICE, 7L + 2)) {
       Settlement paid = payment().withReference(id + "-" + part).withAmount(part);
       assertThat(shop.pay(paid).send().status()).isEqualTo(201);
       report("payment.refunded", "re-" + part, paid.withAmount(2));
