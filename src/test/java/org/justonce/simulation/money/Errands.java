@@ -116,7 +116,8 @@ record Errands(
   private BigInteger figure(StatementFigure figure) {
     state.accountant.follow();
     ReportPeriod days =
-        new ReportPeriod(HistoryState.LAST_MONTH, BusinessTime.today(), TenantScope.ALL);
+        new ReportPeriod(
+            BusinessTime.today().minusMonths(1), BusinessTime.today(), TenantScope.ALL);
     return state.shop.services.journal.statements(days).stream()
         .map(each -> each.total(figure))
         .reduce(BigInteger.ZERO, BigInteger::add);
