@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -32,6 +33,8 @@ public record PaymentStore(
    * @param hasReversals whether the provider has reported a refund or dispute of it already
    */
   public record NewPayment(Payment payment, boolean hasReversals) {}
+
+  private static final String IS_BOOKED = "status IN ('APPLIED', 'REFUNDED')";
 
   @Inject
   public PaymentStore {}
@@ -83,21 +86,33 @@ public record PaymentStore(
     return query;
   }
 
-  /** Whether another provider has booked this Stripe payment. Stripe's ids are globally unique. */
+  /**
+   * Whether another provider has booked this Stripe payment, also if it was split since, or merged
+   * with a third payment. Stripe's ids are globally unique.
+   */
   public boolean isBookedAtOtherProvider(Payment payment) {
+    return existsAtOtherProvider(
+        payment, IS_BOOKED + " OR split_id IS NOT NULL OR settled_as IS NOT NULL");
+  }
+
+  private boolean existsAtOtherProvider(Payment payment, String condition) {
     String sql =
-        "SELECT 1 FROM payment WHERE provider_ref = ? AND provider <> ? AND status IN ('APPLIED', 'REFUNDED')";
+        "SELECT COALESCE(receipt_id, id) FROM payment WHERE provider_ref = ? AND provider <> ? AND (%s)"
+            .formatted(condition);
+    String ownReceipt = Objects.requireNonNullElse(payment.receiptId(), payment.id());
     return payment.providerRef().startsWith("pi_")
-        && !database
-            .readWithoutWaiting(sql, row -> true, payment.providerRef(), payment.provider())
-            .isEmpty();
+        && database
+            .readWithoutWaiting(
+                sql, row -> row.getString(1), payment.providerRef(), payment.provider())
+            .stream()
+            .anyMatch(receipt -> !receipt.equals(ownReceipt));
   }
 
   /** Whether the payment is readable, and belongs to no other application or provider. */
   public boolean isOurs(Payment payment) {
     return payment.isReadable()
         && !payment.isOfOtherApplication()
-        && !isBookedAtOtherProvider(payment);
+        && !existsAtOtherProvider(payment, IS_BOOKED);
   }
 
   /**
