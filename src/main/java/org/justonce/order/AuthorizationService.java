@@ -55,10 +55,13 @@ public record AuthorizationService(
             order ->
                 order.isManualCapture()
                     && providerTenants.rejectionFor(money.provider(), order.tenant()).isEmpty())
-        .filter(
-            order ->
-                store.findOrderId(money).stream()
-                    .allMatch(id -> id.isEmpty() || id.equals(order.id())));
+        .filter(order -> !isHoldOfOtherOrder(money, order));
+  }
+
+  /** A hold that no order tracks is stored with an empty order id. */
+  private boolean isHoldOfOtherOrder(PaymentFact money, Order order) {
+    return store.findOrderId(money).stream()
+        .anyMatch(id -> !id.isEmpty() && !id.equals(order.id()));
   }
 
   /** Matches by reference, or else by page. A page may be paid again after a hold was released. */
@@ -77,9 +80,10 @@ public record AuthorizationService(
   /**
    * Records a hold, for an order that {@link #acceptsHolds}.
    *
-   * @param fallbackPageId replaces a missing page id, unless a hold is on that page; may be null
+   * @param likelyPageId the caller's guess at the checkout page, or null. It is stored if the
+   *     report names no page and no other hold is on that one.
    */
-  public void recordHold(AuthorizationFact fact, String fallbackPageId, Arrival arrival) {
+  public void recordHold(AuthorizationFact fact, String likelyPageId, Arrival arrival) {
     Order order = lockEligibleOrder(fact.payment()).orElseThrow();
     List<PaymentAuthorization> holds = matchingHolds(order, fact);
     for (PaymentAuthorization hold : holds) {
@@ -87,10 +91,10 @@ public record AuthorizationService(
       lifecycle.copyToOrder(order, hold);
     }
     if (holds.isEmpty()) {
-      boolean usesFallback =
-          fact.pageId() == null && matchingHolds(order, fact.withPageId(fallbackPageId)).isEmpty();
+      boolean takesLikelyPage =
+          fact.pageId() == null && matchingHolds(order, fact.withPageId(likelyPageId)).isEmpty();
       PaymentAuthorization hold =
-          store.add(usesFallback ? fact.withPageId(fallbackPageId) : fact, StoredInstant.now());
+          store.add(takesLikelyPage ? fact.withPageId(likelyPageId) : fact, StoredInstant.now());
       // Only a provider's report proves a capture.
       Optional<Payment> reported =
           lifecycle.findPayment(hold).filter(payment -> !payment.lacksProviderReport());
@@ -178,8 +182,9 @@ public record AuthorizationService(
   /** Handles a capture that was booked before its hold was known, perhaps as an amount mismatch. */
   private void applyEarlyCapture(Order order, PaymentAuthorization hold, Payment found) {
     PaymentFact capture = found.factFor(order.id());
-    // This may delete a refund that only released the uncaptured amount, so the receipt is booked
-    // in any case.
+    // This may delete a refund that only released the uncaptured amount. So both branches below
+    // book
+    // the receipt; writeOffUncaptured does that itself.
     lifecycle.markCaptured(order, hold, capture);
     LockedReceipt receipt = locks.lock(found.id());
     Payment payment = receipt.payment(found.id());

@@ -40,7 +40,7 @@ public sealed interface PaymentResult {
   }
 
   /**
-   * The fact settled the order, now.
+   * The payment was applied now, and pays all or part of the order.
    *
    * @param order empty for callbacks and messages, whose senders are not shown it, unless it is
    *     captured manually

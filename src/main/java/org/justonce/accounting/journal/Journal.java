@@ -30,8 +30,8 @@ import org.justonce.platform.SqlChange;
 import org.justonce.platform.StoredInstant;
 
 /**
- * Writes the journal. Each method compares what the tables hold with what the journal holds for the
- * same money, and appends the difference. So a repeated call appends nothing.
+ * Writes the journal. Each {@code record} method compares what the tables hold with what the
+ * journal holds for the same money, and appends the difference. So a repeated call appends nothing.
  *
  * <p>Transaction: the caller's, whose entities must be flushed. The caller has locked the receipt
  * or order.

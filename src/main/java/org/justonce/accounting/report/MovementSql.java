@@ -13,7 +13,8 @@ import org.justonce.payment.receipt.ReferenceLinks;
  *
  * <p>A payment is "rebooked" when it is dismissed in favour of another row, {@code settled_as}, as
  * in a merge. The money then counts once: on the day of its earliest row, with the amount and
- * status of the row that now holds it.
+ * status of the row that now holds it. If a was rebooked as b, and b as c, the movement has the day
+ * of a, and the amount and status of c.
  */
 public final class MovementSql {
 
@@ -29,7 +30,8 @@ public final class MovementSql {
 
   /**
    * The payment p was rebooked as s, and is the earliest row of its money. The row s may have been
-   * rebooked once more, but no chain is longer than that.
+   * rebooked once more, but no chain is longer than that. The last condition leaves out the middle
+   * row of such a chain, since the first row counts for it.
    */
   private static final String IS_REBOOKED =
       """
@@ -50,54 +52,49 @@ public final class MovementSql {
           WHERE %s AND b.currency = p.currency AND b.state %s), 0) END"""
           .formatted(reversedOfPayment(), ReferenceLinks.joins("p", "b").get(1), TAKES_MONEY);
 
-  /**
-   * All movements from ?1 until before ?2. The parts of the union are: ordinary payments; rebooked
-   * payments, with the state and amount of their replacement; refunds and disputes; refunds that
-   * only an operator has recorded. A merged payment has its receipt's provider and reference. The
-   * remaining placeholder is the amount of a divided refund or dispute b.
-   */
-  private static final String IN_PERIOD =
+  private static final String PROVIDER = ofReceipt("provider", "1 = 1");
+  private static final String REFERENCE = ofReceipt("provider_ref", "p.shared_ref IS NULL");
+
+  private static final String ORDINARY_PAYMENTS =
       """
-      (SELECT p.id, p.recorded_at, p.status, %7$s, %8$s,
+      SELECT p.id, p.recorded_at, p.status, %s, %s,
         CAST(NULL AS VARCHAR(255)), p.order_id, p.amount_minor, p.currency, FALSE, p.id
       FROM payment p
-      WHERE p.recorded_at >= ?1 AND p.recorded_at < ?2 AND %4$s
-      UNION ALL
-      SELECT p.id, p.recorded_at, m.status, %7$s, COALESCE(%8$s, s.provider_ref),
+      WHERE p.recorded_at >= ?1 AND p.recorded_at < ?2 AND %s"""
+          .formatted(PROVIDER, REFERENCE, IS_ORDINARY);
+
+  /**
+   * The payment p was rebooked as s. The row m holds the money now: s, or the one that replaced s.
+   */
+  private static final String REBOOKED_PAYMENTS =
+      """
+      SELECT p.id, p.recorded_at, m.status, %s, COALESCE(%s, s.provider_ref),
         CAST(NULL AS VARCHAR(255)), m.order_id, m.amount_minor, m.currency, FALSE, m.id
       FROM payment p
       JOIN payment s ON s.id = p.settled_as
       JOIN payment m ON m.id = COALESCE(s.settled_as, s.id) AND m.status <> 'DISMISSED' AND s.recorded_at <= m.recorded_at
-      WHERE p.recorded_at >= ?1 AND p.recorded_at < ?2 AND %5$s
-      UNION ALL
-      SELECT b.id, b.told_at, b.state, b.provider, b.provider_ref, b.back_ref, b.order_id,
-        CASE WHEN b.unassigned_minor IS NULL THEN b.amount_minor ELSE %%s END, b.currency, b.unassigned_minor IS NOT NULL,
-        b.payment_id
-      FROM money_back b
-      WHERE b.told_at >= ?1 AND b.told_at < ?2 AND %3$s
-      UNION ALL
+      WHERE p.recorded_at >= ?1 AND p.recorded_at < ?2 AND %s"""
+          .formatted(PROVIDER, REFERENCE, IS_REBOOKED);
+
+  /**
+   * Payments that an operator has marked as refunded. A merged one takes its provider and reference
+   * from a row e that it replaced: the receipt's first row, or any if it has no receipt id yet.
+   */
+  private static final String MANUAL_REFUNDS =
+      """
       SELECT t.id, t.resolved_at, CAST('NOTED' AS VARCHAR(16)), t.provider, t.provider_ref,
         CAST(NULL AS VARCHAR(255)), CAST(NULL AS VARCHAR(36)), t.noted_minor, t.currency, FALSE, t.id
       FROM (
-        SELECT p.*, %6$s AS noted_minor
+        SELECT p.*, %s AS noted_minor
         FROM (
           SELECT p.id, p.journaled_as, p.resolved_at, COALESCE(e.provider, p.provider) AS provider,
             COALESCE(e.provider_ref, p.provider_ref) AS provider_ref, p.amount_minor, p.currency
           FROM payment p
           LEFT JOIN payment e ON e.settled_as = p.id AND e.provider_ref IS NOT NULL AND e.id = COALESCE(p.receipt_id, e.id)
           WHERE p.resolved_at >= ?1 AND p.resolved_at < ?2 AND p.status = 'REFUNDED'
-            AND p.resolved_by <> '%1$s' || p.provider AND %2$s) p) t
-      WHERE t.noted_minor > 0)
-      m (id, moved_at, state, provider, provider_ref, back_ref, order_id, amount_minor, currency, is_divided, payment_id)"""
-          .formatted(
-              Decision.PROVIDER_PREFIX,
-              "NOT " + isOfOtherApplication("p"),
-              excludeOtherApplications("b"),
-              IS_ORDINARY,
-              IS_REBOOKED,
-              MANUAL_REFUND_MINOR,
-              ofReceipt("provider", "1 = 1"),
-              ofReceipt("provider_ref", "p.shared_ref IS NULL"));
+            AND p.resolved_by <> '%s' || p.provider AND NOT %s) p) t
+      WHERE t.noted_minor > 0"""
+          .formatted(MANUAL_REFUND_MINOR, Decision.PROVIDER_PREFIX, isOfOtherApplication("p"));
 
   /**
    * The movements, at any time, of the orders placed from ?1 until before ?2. Payments rebooked
@@ -131,10 +128,30 @@ public final class MovementSql {
 
   /** The movements of a period. A divided reversal counts only with what no order bears. */
   static final String LESS_ORDERS_SHARES =
-      IN_PERIOD.formatted(
+      allMovements(
           "b.amount_minor - COALESCE(" + sumOfShares("b", "s.order_id IS NOT NULL") + ", 0)");
 
   private MovementSql() {}
+
+  /**
+   * Returns SQL for the table m of all movements from ?1 until before ?2.
+   *
+   * @param dividedAmount SQL for the amount that counts of a divided refund or dispute b
+   */
+  private static String allMovements(String dividedAmount) {
+    String reversals =
+        """
+        SELECT b.id, b.told_at, b.state, b.provider, b.provider_ref, b.back_ref, b.order_id,
+          CASE WHEN b.unassigned_minor IS NULL THEN b.amount_minor ELSE %s END, b.currency, b.unassigned_minor IS NOT NULL,
+          b.payment_id
+        FROM money_back b
+        WHERE b.told_at >= ?1 AND b.told_at < ?2 AND %s"""
+            .formatted(dividedAmount, excludeOtherApplications("b"));
+    return "(%s) m (id, moved_at, state, provider, provider_ref, back_ref, order_id, amount_minor, currency, is_divided, payment_id)"
+        .formatted(
+            String.join(
+                " UNION ALL ", ORDINARY_PAYMENTS, REBOOKED_PAYMENTS, reversals, MANUAL_REFUNDS));
+  }
 
   /** Returns SQL for "no earlier payment was rebooked as the same row as this one". */
   private static String isEarliestRebooked(String payment) {
@@ -199,8 +216,8 @@ public final class MovementSql {
   static String inPeriod(TenantScope tenant) {
     String ownAmount = amountOfTenant("b", "?6");
     return tenant.isAll()
-        ? IN_PERIOD.formatted("b.amount_minor") + " WHERE 1 = 1"
+        ? allMovements("b.amount_minor") + " WHERE 1 = 1"
         : "%s WHERE (m.is_divided AND m.amount_minor > 0 OR NOT m.is_divided AND %s = ?6)"
-            .formatted(IN_PERIOD.formatted(ownAmount), TenantTable.tenantOfReferringRow("m"));
+            .formatted(allMovements(ownAmount), TenantTable.tenantOfReferringRow("m"));
   }
 }

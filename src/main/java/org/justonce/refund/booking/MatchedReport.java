@@ -54,12 +54,16 @@ record MatchedReport(
         .filter(reversal -> reversal.isRefund() != fact.change().isDispute());
   }
 
-  /** Whether the other provider has a refund or dispute of this amount, under another id. */
+  /**
+   * Whether this report, whose id is new, may repeat a refund or dispute of the same amount that
+   * the other provider of a merged payment has reported or is about to make.
+   */
   boolean mayDuplicateOtherProvidersReversal(Receipt receipt) {
     long amountMinor = fact.payment().amountMinor();
     Stream<String> ofReversals =
         reversalsOfSameKind(fact, receipt)
             .filter(reversal -> reversal.takesMoney() && reversal.amountMinor() == amountMinor)
+            // A refund that was sent another way, such as by bank, is different money.
             .filter(reversal -> receipt.senderOf(reversal).equals(receipt.provider()))
             .map(Reversal::provider);
     Stream<String> ofRequests =
