@@ -42,7 +42,7 @@ record OrderTermination(
       return Plan.rejected(refusal.get(), ChangeResult.Refused::new);
     }
     if (!order.isWaiting()) {
-      return Plan.repeated(() -> new ChangeResult.Changed(OrderView.of(order, List.of()), true));
+      return Plan.repeated(() -> new ChangeResult.Changed(orders.view(order), true));
     }
     OrderEffect effect = order.effectOf(-order.paidMinor(), 0);
     return Plan.of(

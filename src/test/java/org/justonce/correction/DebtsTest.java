@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.justonce.order.ChangeResult;
 import org.justonce.order.MoneyFixture;
 import org.justonce.order.PlaceResult;
 import org.justonce.order.TestedOrders;
@@ -134,6 +135,19 @@ class DebtsTest extends MoneyFixture {
     assertThat(books(order)).isEqualTo("CANCELLED paid 40 disputed 40 writtenOff 100");
     assertThat(journaledWriteOff()).isEqualTo("100");
     assertThat(shop.services.eventTypes(order)).doesNotContain("order.paid");
+  }
+
+  @Test
+  void cancellingAnUncollectableOrderChangesNothingAndShowsItsPayments() {
+    String order = invoice(100, true);
+    transfer("tx", order, 40);
+    writeOffAsUncollectable(order);
+
+    ChangeResult.Changed result = (ChangeResult.Changed) shop.cancel(order);
+
+    assertThat(result.isRepeat()).isTrue();
+    assertThat(result.order().payments()).hasSize(1);
+    assertThat(books(order)).isEqualTo("CANCELLED paid 40 writtenOff 60");
   }
 
   @Test
