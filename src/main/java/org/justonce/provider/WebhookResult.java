@@ -6,6 +6,7 @@ import jakarta.json.JsonObjectBuilder;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import org.justonce.messaging.Delivery;
 import org.justonce.payment.hold.AuthorizationSnapshot;
 import org.justonce.platform.Sha256;
@@ -19,8 +20,15 @@ public sealed interface WebhookResult {
    * @param id the same for each delivery of one event, 1 to 255 characters
    * @param body provider-neutral JSON, the same for each delivery; it may be malformed
    * @param isValidUtf8 false when the body was not UTF-8, so that characters were lost
+   * @param createdAt when the provider made a translated event, or null. It is not in the body,
+   *     because a redelivery must have the hash that an earlier release has stored in the inbox.
    */
-  record Verified(String id, String body, boolean isValidUtf8) implements WebhookResult {
+  record Verified(String id, String body, boolean isValidUtf8, Instant createdAt)
+      implements WebhookResult {
+
+    public Verified(String id, String body, boolean isValidUtf8) {
+      this(id, body, isValidUtf8, null);
+    }
 
     /** Wraps a status polled from the provider as an event. Equal results get the same id. */
     public static Verified ofLookup(String text) {

@@ -3,8 +3,11 @@ package org.justonce.provider.inbound;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.justonce.application.BusinessTime;
 import org.justonce.application.TenantScope;
 import org.justonce.messaging.Delivery;
 import org.justonce.messaging.Inbox;
@@ -17,6 +20,7 @@ import org.justonce.payment.Door;
 import org.justonce.payment.PaymentFact;
 import org.justonce.payment.reversal.PaymentReversalFact;
 import org.justonce.platform.Sha256;
+import org.justonce.platform.StoredInstant;
 import org.justonce.provider.PaymentEvent;
 import org.justonce.provider.PaymentEventReader;
 import org.justonce.provider.PaymentProvider;
@@ -83,7 +87,11 @@ public class PaymentDeliveries {
    */
   @Transactional(Transactional.TxType.MANDATORY)
   DeliveryOutcome applyMessage(Delivery delivery) {
-    return apply(QUEUE_SOURCE, PaymentEventReader.ofMessage(delivery.body()), delivery, Door.QUEUE);
+    return apply(
+        QUEUE_SOURCE,
+        PaymentEventReader.ofMessage(delivery.body()),
+        delivery,
+        arrival(delivery, Door.QUEUE));
   }
 
   /** Records that a queue message was delivered again. Transaction: mandatory. */
@@ -115,7 +123,7 @@ public class PaymentDeliveries {
       return Optional.of(fact.payment());
     }
     if (event instanceof PaymentEvent.Incomplete) {
-      inbox.once(delivery, () -> apply(QUEUE_SOURCE, event, delivery, Door.QUEUE));
+      inbox.once(delivery, () -> apply(QUEUE_SOURCE, event, delivery, arrival));
     }
     return Optional.empty();
   }
@@ -129,7 +137,9 @@ public class PaymentDeliveries {
    * @throws org.justonce.messaging.MessageIdReusedException when the id came with another body: 409
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  public DeliveryOutcome receiveWebhook(String provider, Delivery delivery) {
+  public DeliveryOutcome receiveWebhook(String provider, WebhookResult.Verified webhook) {
+    Delivery delivery = webhook.toDelivery(provider);
+    Arrival arrival = arrival(delivery, webhook);
     Supplier<PaymentEvent> event = () -> PaymentEventReader.ofCallback(provider, delivery.body());
     return inbox
         .once(
@@ -137,9 +147,9 @@ public class PaymentDeliveries {
             () ->
                 sharedAccounts
                     .assignToOwner(provider, event.get(), delivery.body())
-                    .map(ownedEvent -> apply(provider, ownedEvent, delivery, Door.CALLBACK))
+                    .map(ownedEvent -> apply(provider, ownedEvent, delivery, arrival))
                     .orElse(DeliveryOutcome.REDUNDANT))
-        .orElseGet(() -> recordDuplicate(event.get(), arrival(delivery, Door.CALLBACK)));
+        .orElseGet(() -> recordDuplicate(event.get(), arrival));
   }
 
   /**
@@ -152,12 +162,13 @@ public class PaymentDeliveries {
   public void receivePolledEvent(
       String provider, WebhookResult.Verified polledEvent, boolean isWebhookOverdue) {
     Delivery delivery = polledEvent.toDelivery(provider);
+    Arrival arrival = arrival(delivery, polledEvent);
     PaymentEvent event = PaymentEventReader.ofCallback(provider, polledEvent.body());
     authorizationEvents.linkCapture(
         event,
         polledEvent.body(),
         () -> sharedAccounts.hasOurInstallationId(provider, polledEvent.body()));
-    if (!eventStore.isInInbox(delivery) && !confirmIfRecorded(event, delivery)) {
+    if (!eventStore.isInInbox(delivery) && !confirmIfRecorded(event, arrival)) {
       inbox.once(
           delivery,
           () ->
@@ -165,32 +176,36 @@ public class PaymentDeliveries {
                   .assignToOwner(provider, event, polledEvent.body())
                   .filter(
                       ownedEvent ->
-                          ownedEvent.equals(event) || !confirmIfRecorded(ownedEvent, delivery))
+                          ownedEvent.equals(event) || !confirmIfRecorded(ownedEvent, arrival))
                   .map(
                       ownedEvent ->
                           applyPolledEvent(
                               provider,
                               ownedEvent,
                               delivery,
+                              arrival,
                               isWebhookOverdue && ownedEvent.equals(event)))
                   .orElse(DeliveryOutcome.REDUNDANT));
     }
   }
 
-  private boolean confirmIfRecorded(PaymentEvent event, Delivery delivery) {
+  private boolean confirmIfRecorded(PaymentEvent event, Arrival arrival) {
     boolean isRecorded =
         event instanceof PaymentEvent.Settled settled
-            && unappliedPayments.confirmIfRecorded(
-                settled.fact(), arrival(delivery, Door.CALLBACK));
+            && unappliedPayments.confirmIfRecorded(settled.fact(), arrival);
     if (isRecorded) {
-      authorizationEvents.recordUntrackedEnd(event, delivery.body());
+      authorizationEvents.recordUntrackedEnd(event, arrival.rawEvent());
     }
     return isRecorded;
   }
 
   private DeliveryOutcome applyPolledEvent(
-      String provider, PaymentEvent event, Delivery delivery, boolean isWebhookMissed) {
-    DeliveryOutcome outcome = apply(provider, event, delivery, Door.CALLBACK);
+      String provider,
+      PaymentEvent event,
+      Delivery delivery,
+      Arrival arrival,
+      boolean isWebhookMissed) {
+    DeliveryOutcome outcome = apply(provider, event, delivery, arrival);
     event
         .typeOfMoney() // empty unless the event moved money
         .filter(type -> isWebhookMissed)
@@ -208,9 +223,17 @@ public class PaymentDeliveries {
         .withValueDate(PaymentEventReader.valueDate(delivery.body()));
   }
 
+  private static Arrival arrival(Delivery delivery, WebhookResult.Verified event) {
+    Arrival arrival = arrival(delivery, Door.CALLBACK);
+    Instant time = event.createdAt();
+    return time == null || time.isAfter(StoredInstant.now().plus(Duration.ofDays(1)))
+        ? arrival
+        : arrival.withValueDate(BusinessTime.dayOf(time));
+  }
+
   private DeliveryOutcome apply(
-      String provider, PaymentEvent event, Delivery delivery, Door channel) {
-    Arrival arrival = arrival(delivery, channel);
+      String provider, PaymentEvent event, Delivery delivery, Arrival arrival) {
+    Door channel = arrival.door();
     if (event instanceof PaymentEvent.Settled settled) {
       authorizationEvents.linkCapture(
           event,

@@ -90,7 +90,7 @@ class WebhookService {
                     new ProblemException(
                         CommonProblem.BUSY, "Too many callbacks are being processed."));
     try {
-      return deliveries.receiveWebhook(provider, delivery);
+      return deliveries.receiveWebhook(provider, callback);
     } catch (PaymentEventReader.Unreadable e) {
       events.recordInNewTransaction(provider, delivery, ProviderEventStore.Reason.UNREADABLE);
       throw new ProblemException(CommonProblem.MALFORMED_REQUEST, e.getMessage());

@@ -11,6 +11,7 @@ import jakarta.json.JsonNumber;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonValue;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -264,9 +265,7 @@ final class StripeEvent {
     add(data, StripeProtocol.ORDER_ID, orderId());
     add(data, StripeProtocol.INSTALLATION, metadata(StripeProtocol.INSTALLATION));
     new TreeMap<>(extraFields).forEach(data::add);
-    JsonObjectBuilder translation = JSON.createObjectBuilder().add("type", type);
-    add(translation, "timestamp", time(event, "created", 0));
-    return verified(translation.add("data", data).build());
+    return verified(JSON.createObjectBuilder().add("type", type).add("data", data).build());
   }
 
   private WebhookResult untranslatedEvent() {
@@ -284,7 +283,9 @@ final class StripeEvent {
         id != null
             && id.length() <= Delivery.MAX_ID_LENGTH
             && StoredText.FORM.matcher(id).matches();
-    return new WebhookResult.Verified(hasId ? id : Sha256.hex(body), body, true);
+    String created = time(event, "created", 0);
+    return new WebhookResult.Verified(
+        hasId ? id : Sha256.hex(body), body, true, created == null ? null : Instant.parse(created));
   }
 
   private String orderId() {

@@ -430,8 +430,7 @@ public final class TestedShop implements AutoCloseable {
 
   public void deliver(String provider, GenericAccount.Event event) {
     deliveries.receiveWebhook(
-        provider,
-        new WebhookResult.Verified(event.id(), event.body().toString(), true).toDelivery(provider));
+        provider, new WebhookResult.Verified(event.id(), event.body().toString(), true));
   }
 
   /** Signs a Stripe event, and delivers it as a webhook. */
@@ -442,7 +441,7 @@ public final class TestedShop implements AutoCloseable {
               event.toString(), SECRET, Instant.now().getEpochSecond());
       if (providers.callback(provider, name -> List.of(signature), event.toString().getBytes(UTF_8))
           instanceof WebhookResult.Verified verified) {
-        deliveries.receiveWebhook(provider, verified.toDelivery(provider));
+        deliveries.receiveWebhook(provider, verified);
       }
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException(e);

@@ -142,6 +142,22 @@ class StripeProtocolTest {
     assertThat(deliver(type, 2, object)).as("a redelivery").isEqualTo(deliver(type, object));
   }
 
+  @Test
+  void theEventsTimeIsNoPartOfItsTranslation() {
+    String body =
+        """
+        {"id":"evt_1","type":"checkout.session.expired","created":1798758000,
+         "data":{"object":{"id":"cs_1","metadata":{"orderId":"o-1"}}}}""";
+
+    assertThat(read(body, sign(body, SECRET, Instant.now())))
+        .isEqualTo(
+            new WebhookResult.Verified(
+                "evt_1",
+                "{\"type\":\"payment.expired\",\"data\":{\"providerRef\":\"cs_1\",\"orderId\":\"o-1\"}}",
+                true,
+                Instant.parse("2026-12-31T23:00:00Z")));
+  }
+
   /** The dispute is over 2000 EUR. A transaction in USD has its exchange rate after the @. */
   @ParameterizedTest
   @CsvSource({
