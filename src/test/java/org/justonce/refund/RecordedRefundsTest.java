@@ -177,6 +177,16 @@ class RecordedRefundsTest extends MoneyFixture {
   }
 
   @Test
+  void aRecordCannotBeMarkedAsFailed() {
+    recordRefund(payment, HOUSE, "T-1", 3000L, null);
+
+    assertThat(
+            recordResult(refundIds().get(0), new RefundRecord(RefundRecord.Outcome.FAILED, null)))
+        .isEqualTo("refund-state-conflict");
+    assertThat(books(order)).isEqualTo("PAID paid 10000 refunded 3000");
+  }
+
+  @Test
   void aRecordOfAnEarlierReleaseCanBeTakenBack() {
     recordRefund(payment, BANK, "typed", 3000L, null);
     shop.clock.database.execute("UPDATE refund SET sent_by = NULL, reversal_id = NULL");

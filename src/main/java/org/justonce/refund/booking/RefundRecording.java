@@ -62,7 +62,8 @@ record RefundRecording(
 
   /** By naming the provider, an operator can complete a failed refund, or replace a record. */
   boolean mayReplaceResult() {
-    return record.provider() != null
+    return record.outcome() == RefundRecord.Outcome.DONE
+        && record.provider() != null
         && (refund.is(RefundStatus.FAILED) || earlierRecord().isPresent());
   }
 
