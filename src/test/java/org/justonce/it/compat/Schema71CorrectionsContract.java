@@ -173,7 +173,8 @@ abstract class Schema71CorrectionsContract extends Schema55Contract {
                     .extracting(part -> part.getString("claim"))
                     .containsExactly("CONFIRMED"));
     assertThat(books.balance(order)).isEqualTo("PAID paid=1000");
-    assertNewEntries(order);
+    // The message is dated before the claim, so the amount moves to that value date.
+    assertNewEntries(order, "ALLOCATION -1000 " + order, "ALLOCATION 1000 " + order);
   }
 
   @Test
