@@ -183,8 +183,7 @@ public record AuthorizationService(
   private void applyEarlyCapture(Order order, PaymentAuthorization hold, Payment found) {
     PaymentFact capture = found.factFor(order.id());
     // This may delete a refund that only released the uncaptured amount. So both branches below
-    // book
-    // the receipt; writeOffUncaptured does that itself.
+    // book the receipt; writeOffUncaptured does that itself.
     lifecycle.markCaptured(order, hold, capture);
     LockedReceipt receipt = locks.lock(found.id());
     Payment payment = receipt.payment(found.id());
