@@ -373,11 +373,13 @@ public class Order {
     return status == OrderStatus.PAID ? amounts().outstandingMinor() : 0;
   }
 
-  /** Why the order cannot be refunded; empty if it has ended, and keeps its payments. */
+  /** Whether the order has ended, and keeps its payments. */
+  boolean isRefundable() {
+    return status == OrderStatus.PAID || isUncollectable();
+  }
+
   public Optional<Refusal> refusalToRefund() {
-    return status == OrderStatus.PAID || isUncollectable()
-        ? Optional.empty()
-        : Optional.of(stateConflict());
+    return isRefundable() ? Optional.empty() : Optional.of(stateConflict());
   }
 
   /** Why the order cannot be cancelled; empty if it can, or already is. */

@@ -10,12 +10,13 @@ import jakarta.persistence.Table;
 import java.io.Serializable;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Objects;
 import org.justonce.catalogue.Product;
 import org.justonce.order.command.PlaceOrder;
 import org.justonce.platform.SqlChange;
 
-/** One line of an order, at the price of the moment when it was placed. Never changes. */
+/** One line of an order, with the name and price from when it was placed. Never changes. */
 @Entity
 @Table(name = "order_line")
 @IdClass(OrderLine.Key.class)
@@ -38,6 +39,10 @@ public class OrderLine {
 
   /** The description of a line without a catalogue product; otherwise null. */
   private String name;
+
+  /** The product's name, or its SKU if it has none. Null in lines from release 1.2.0 or earlier. */
+  @Column(name = "product_name")
+  private String productName;
 
   private int quantity;
 
@@ -63,6 +68,7 @@ public class OrderLine {
         product == null ? request.unitPriceMinor() : product.priceMinor());
     untrackedSku = sku == null ? request.sku() : null;
     name = request.name();
+    productName = product == null ? null : Objects.requireNonNullElse(product.name(), sku());
   }
 
   OrderLine(ResultSet row) throws SQLException {
@@ -73,6 +79,21 @@ public class OrderLine {
         row.getLong("unit_price_minor"));
     untrackedSku = row.getString("untracked_sku");
     name = row.getString("name");
+    productName = row.getString("product_name");
+  }
+
+  /** The views of lines that have their names and no returns; else use {@link OrderLineReader}. */
+  static List<OrderView.Line> views(List<OrderLine> lines) {
+    return lines.stream().map(OrderLine::view).toList();
+  }
+
+  private OrderView.Line view() {
+    return new OrderView.Line(
+        sku(), name == null ? productName : name, quantity, unitPriceMinor, 0);
+  }
+
+  boolean lacksName() {
+    return name == null && productName == null;
   }
 
   PlaceOrder.Line toRequest() {
@@ -91,15 +112,16 @@ public class OrderLine {
   SqlChange insert(String orderId) {
     return SqlChange.of(
         """
-        INSERT INTO order_line (order_id, line_number, sku, quantity, unit_price_minor, untracked_sku, name, is_counted)
-        VALUES (?, ?, ?, ?, ?, ?, ?, 1)""",
+        INSERT INTO order_line (order_id, line_number, sku, quantity, unit_price_minor, untracked_sku, name, product_name, is_counted)
+        VALUES (?, ?, ?, ?, ?, ?, ?, ?, 1)""",
         orderId,
         lineNumber,
         sku,
         quantity,
         unitPriceMinor,
         untrackedSku,
-        name);
+        name,
+        productName);
   }
 
   int lineNumber() {

@@ -1,6 +1,10 @@
 package org.justonce.order;
 
+import static org.justonce.platform.SharedJson.JSON;
+
 import jakarta.inject.Inject;
+import jakarta.json.JsonArrayBuilder;
+import jakarta.json.JsonObjectBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -181,34 +185,59 @@ class OrderPlacement {
   }
 
   private Optional<Draft> refusal(PlaceOrder command, Map<String, Product> products) {
-    for (PlaceOrder.Line line : command.productLines()) {
-      Product product = products.get(line.sku());
-      if (product == null || product.isWithdrawn()) {
-        return Optional.of(
-            refuse(
-                OrderProblem.UNKNOWN_SKU,
-                product == null
-                    ? "No product has the sku '" + line.sku() + "'."
-                    : "The product '" + line.sku() + "' is not sold any more."));
-      }
+    List<String> unknown =
+        skusOf(command).stream()
+            .filter(sku -> !products.containsKey(sku) || products.get(sku).isWithdrawn())
+            .toList();
+    if (!unknown.isEmpty()) {
+      String sku = unknown.get(0);
+      return Optional.of(
+          refuse(
+              OrderProblem.UNKNOWN_SKU,
+              products.containsKey(sku)
+                  ? "The product '" + sku + "' is not sold any more."
+                  : "No product has the sku '" + sku + "'.",
+              JSON.createObjectBuilder().add("unknownSkus", JSON.createArrayBuilder(unknown))));
     }
     List<FieldError> errors = mismatches(command, products);
     if (!errors.isEmpty()) {
       return Optional.of(new Draft.Rejected(new PlaceResult.Invalid(errors)));
     }
-    for (PlaceOrder.Line line : command.productLines()) {
-      if (!products.get(line.sku()).has(line.quantity())) {
-        return Optional.of(
-            refuse(
-                CatalogueProblem.INSUFFICIENT_INVENTORY,
-                "Fewer than " + line.quantity() + " of '" + line.sku() + "' are available."));
-      }
+    return refusalIfSoldOut(command, products);
+  }
+
+  private static Optional<Draft> refusalIfSoldOut(
+      PlaceOrder command, Map<String, Product> products) {
+    List<PlaceOrder.Line> lacking =
+        command.productLines().stream()
+            .filter(line -> !products.get(line.sku()).has(line.quantity()))
+            .toList();
+    if (lacking.isEmpty()) {
+      return Optional.empty();
     }
-    return Optional.empty();
+    JsonArrayBuilder shortages = JSON.createArrayBuilder();
+    for (PlaceOrder.Line line : lacking) {
+      shortages.add(
+          JSON.createObjectBuilder()
+              .add("sku", line.sku())
+              .add("requested", line.quantity())
+              .add("available", products.get(line.sku()).available()));
+    }
+    PlaceOrder.Line first = lacking.get(0);
+    return Optional.of(
+        refuse(
+            CatalogueProblem.INSUFFICIENT_INVENTORY,
+            "Fewer than " + first.quantity() + " of '" + first.sku() + "' are available.",
+            JSON.createObjectBuilder().add("shortages", shortages)));
   }
 
   private static Draft refuse(ProblemType problem, String detail) {
-    return new Draft.Rejected(new PlaceResult.Refused(new Refusal(problem, detail)));
+    return refuse(problem, detail, JSON.createObjectBuilder());
+  }
+
+  private static Draft refuse(ProblemType problem, String detail, JsonObjectBuilder extensions) {
+    return new Draft.Rejected(
+        new PlaceResult.Refused(new Refusal(problem, detail), extensions.build()));
   }
 
   private static Draft invalid(FieldError error) {

@@ -28,7 +28,8 @@ class OrderReader {
                  o.reference, o.metadata, o.adjustments, o.currency, o.total_minor,
                  o.partial_payments, o.paid_minor, o.refunded_minor, o.disputed_minor, o.lost_minor, o.written_off_minor,
                  o.provider_wait, o.due_at, o.manual_capture, o.authorization_status, o.authorization_json,
-                 l.line_number, l.sku, l.quantity, l.unit_price_minor, l.untracked_sku, l.name
+                 l.line_number, l.sku, l.quantity, l.unit_price_minor, l.untracked_sku, l.name, l.product_name,
+                 (SELECT COUNT(*) FROM refund r WHERE r.order_id = o.id AND r.return_lines IS NOT NULL) AS return_count
           FROM customer_order o JOIN order_line l ON l.order_id = o.id WHERE o.id = ?""",
           Row::new);
 
@@ -39,10 +40,13 @@ class OrderReader {
           FROM payment WHERE order_id = ? ORDER BY recorded_at, id""",
           Payment::new);
 
-  record Row(Order order, OrderLine line) {
+  private static final SqlQuery<OrderLineReader.Row> LINES =
+      new SqlQuery<>(OrderLineReader.sql(1), OrderLineReader::row);
+
+  record Row(Order order, OrderLine line, boolean hasReturns) {
 
     Row(ResultSet row) throws SQLException {
-      this(new Order(row), new OrderLine(row));
+      this(new Order(row), new OrderLine(row), row.getInt("return_count") > 0);
     }
   }
 
@@ -65,8 +69,12 @@ class OrderReader {
               .map(Row::line)
               .sorted(Comparator.comparingInt(OrderLine::lineNumber))
               .toList();
+      List<OrderView.Line> views =
+          rows.get(0).hasReturns() || lines.stream().anyMatch(OrderLine::lacksName)
+              ? OrderLineReader.byOrder(LINES.on(connection, id)).get(id)
+              : OrderLine.views(lines);
       List<Payment> payments = order.paidMinor() > 0 ? PAYMENTS.on(connection, id) : List.of();
-      return Optional.of(OrderView.of(order, lines, payments));
+      return Optional.of(OrderView.of(order, views, payments));
     } catch (SQLException e) {
       throw new PersistenceException(e);
     }

@@ -122,7 +122,7 @@ public class OrderService {
       return new PlaceResult.Placed(orders.view(stored));
     }
     store.accept(newOrder);
-    return new PlaceResult.Placed(OrderView.of(order, List.of()));
+    return new PlaceResult.Placed(OrderView.of(order, OrderLine.views(order.lines()), List.of()));
   }
 
   /**

@@ -128,21 +128,6 @@ public record OrderStore(
         .filter(order -> tenant.includes(order.tenant()));
   }
 
-  /** As {@link #find}, with its lines, in one query. */
-  public Optional<Order> read(TenantScope tenant, String orderId) {
-    return normalizeId(orderId)
-        .flatMap(
-            id ->
-                entityManager
-                    .createQuery(
-                        "SELECT o FROM Order o JOIN FETCH o.lines WHERE o.id = :id", Order.class)
-                    .setParameter("id", id)
-                    .getResultList()
-                    .stream()
-                    .findFirst())
-        .filter(order -> tenant.includes(order.tenant()));
-  }
-
   /** Returns the tenant's order with its lines and payments. Transaction: none may be active. */
   public Optional<OrderView> findCommitted(String tenant, String orderId) {
     return normalizeId(orderId).flatMap(id -> reader.read(tenant, id));
@@ -156,14 +141,21 @@ public record OrderStore(
   }
 
   public OrderView view(Order order) {
-    return OrderView.of(order, paymentsOf(order));
+    return OrderView.of(order, linesOf(order), paymentsOf(order));
+  }
+
+  /** An order that cannot have returns has usually loaded its lines already. */
+  List<OrderView.Line> linesOf(Order order) {
+    return order.isRefundable() || order.lines().stream().anyMatch(OrderLine::lacksName)
+        ? OrderLineReader.read(database, List.of(order.id())).get(order.id())
+        : OrderLine.views(order.lines());
   }
 
   /** Returns the view for the response to one of the order's payments. */
   OrderView viewPaidBy(Order order, Payment payment) {
     return OrderView.of(
         order,
-        order.lines(),
+        linesOf(order),
         order.paidMinor() == payment.amountMinor() ? List.of(payment) : paymentsOf(order),
         payment);
   }
@@ -220,7 +212,7 @@ public record OrderStore(
     placed.events().forEach(event -> eventInserts.addAll(eventInserts(order, event)));
     List<SqlChange> statements = new ArrayList<>(List.of(order.insert()));
     statements.addAll(eventInserts);
-    statements.addAll(index.inserts(order.id(), order.metadata()));
+    index.insert(order.id(), order.createdAt(), order.metadata()).ifPresent(statements::add);
     for (OrderLine line : order.stockLines()) {
       Product product = placed.products().get(line.sku());
       statements.add(product.reservation(line.quantity(), order.isWaiting()));

@@ -55,7 +55,7 @@ record OrderTermination(
     order.cancel();
     history.cancelled(order.id(), arrival, now);
     releaseAndPublish(order, "order.cancelled", now);
-    return new ChangeResult.Changed(OrderView.of(order, List.of()), false);
+    return new ChangeResult.Changed(OrderView.of(order, orders.linesOf(order), List.of()), false);
   }
 
   void expire(Order order) {

@@ -59,18 +59,36 @@ public record OrderView(
     Instant dueAt,
     boolean overdue) {
 
-  /** An order line. It has either the SKU of a product or a name; the other field is null. */
-  public record Line(String sku, String name, int quantity, long unitPriceMinor) {
+  /**
+   * An order line.
+   *
+   * @param sku null for a line without a product
+   * @param name a product without a name is shown by its SKU
+   * @param returnedQuantity the units that have come back with refunds
+   */
+  public record Line(
+      String sku, String name, int quantity, long unitPriceMinor, int returnedQuantity) {
 
-    private static Line of(OrderLine line) {
-      return new Line(line.sku(), line.toRequest().name(), line.quantity(), line.unitPriceMinor());
+    public Line {
+      name = name == null ? sku : name;
+    }
+
+    Line plusReturnsOf(Line other) {
+      return new Line(
+          sku, name, quantity, unitPriceMinor, returnedQuantity + other.returnedQuantity);
+    }
+
+    public int unreturnedQuantity() {
+      return quantity - returnedQuantity;
     }
 
     private JsonObjectBuilder json() {
-      return JSON.createObjectBuilder()
-          .add(name == null ? "sku" : "name", name == null ? sku : name)
+      JsonObjectBuilder json = JSON.createObjectBuilder();
+      return (sku == null ? json : json.add("sku", sku))
+          .add("name", name)
           .add("quantity", quantity)
-          .add("unitPriceMinor", unitPriceMinor);
+          .add("unitPriceMinor", unitPriceMinor)
+          .add("returnedQuantity", returnedQuantity);
     }
   }
 
@@ -105,27 +123,24 @@ public record OrderView(
     }
   }
 
-  public static OrderView of(Order order, List<Payment> payments) {
-    return of(order, order.lines(), payments);
-  }
-
-  /** Returns the view of an order whose lines were read separately. */
-  static OrderView of(Order order, List<OrderLine> lines, List<Payment> payments) {
+  public static OrderView of(Order order, List<Line> lines, List<Payment> payments) {
     return of(
         order, lines, payments, payments.isEmpty() ? null : payments.get(payments.size() - 1));
   }
 
-  static OrderView of(Order order, List<OrderLine> lines, List<Payment> payments, Payment payment) {
+  static OrderView of(Order order, List<Line> lines, List<Payment> payments, Payment payment) {
+    // A return without money leaves the order's row, and so its version, as it was.
+    int returned = lines.stream().mapToInt(Line::returnedQuantity).sum();
     Map<String, String> metadata = new LinkedHashMap<>();
     order.metadata().forEach((key, value) -> metadata.put(key, ((JsonString) value).getString()));
     return new OrderView(
         order.id(),
         order.tenant(),
-        String.valueOf(order.version()),
+        order.version() + (returned == 0 ? "" : "." + returned),
         order.status(),
         order.currency(),
         order.totalMinor(),
-        lines.stream().map(Line::of).toList(),
+        lines,
         paymentOf(order, payment),
         order.createdAt(),
         order.expiresAt(),

@@ -131,6 +131,7 @@ public record Problem(
       }
       json.add("errors", list);
     }
+    type.bodyExtensions().forEach(json::add);
     return json.build();
   }
 }

@@ -1,5 +1,8 @@
 package org.justonce.platform;
 
+import jakarta.json.JsonObject;
+import jakarta.json.JsonValue;
+
 /**
  * One kind of problem that the API answers with. Modules list theirs in an enum; each has a page at
  * {@code /problems/<code>}.
@@ -35,6 +38,11 @@ public interface ProblemType {
   /** Whether the same request, sent again later, may succeed. */
   default boolean retryable() {
     return status() >= 500;
+  }
+
+  /** Further fields of the problem's body (RFC 9457, section 3.2). */
+  default JsonObject bodyExtensions() {
+    return JsonValue.EMPTY_JSON_OBJECT;
   }
 
   /** What becomes of the key when this answer is not stored under it. */

@@ -1,15 +1,11 @@
 package org.justonce.refund;
 
-import static org.justonce.platform.SharedJson.JSON;
-
-import jakarta.json.JsonReader;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
 import jakarta.persistence.Enumerated;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
-import java.io.StringReader;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -21,6 +17,7 @@ import org.justonce.application.json.Nfc;
 import org.justonce.order.HistoryNote;
 import org.justonce.order.OrderProblem;
 import org.justonce.order.command.PlaceOrder;
+import org.justonce.order.command.ReturnLines;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Decision;
 import org.justonce.payment.Payment;
@@ -208,12 +205,7 @@ public class Refund {
   }
 
   private List<PlaceOrder.Line> lines() {
-    if (returnLines == null) {
-      return List.of();
-    }
-    try (JsonReader reader = JSON.createReader(new StringReader(returnLines))) {
-      return ReturnLines.read(reader.readArray());
-    }
+    return ReturnLines.parse(returnLines);
   }
 
   public boolean isPending() {

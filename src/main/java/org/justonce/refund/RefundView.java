@@ -9,6 +9,7 @@ import java.util.List;
 import org.justonce.application.json.NullableText;
 import org.justonce.application.paging.ListCursor;
 import org.justonce.order.command.PlaceOrder;
+import org.justonce.order.command.ReturnLines;
 import org.justonce.payment.reversal.RefundStatus;
 
 /**

@@ -229,7 +229,7 @@ public enum Setting {
   ORDER_PAYMENT_TERM("justonce.order.payment-term", "P90D", POSITIVE_DURATION),
   ORDER_SEARCHABLE_METADATA(
       "justonce.order.searchable-metadata",
-      "email",
+      "email,name,company",
       listOf(" *[^,\\s][^,]{0,63} *", "none, or metadata keys, separated by commas")),
   TIME_ZONE("justonce.time-zone", "UTC", ZONE),
   ORDER_EXPIRY_INTERVAL("justonce.order.expiry-interval", "PT5S", POSITIVE_DURATION),

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -18,7 +19,9 @@ import org.justonce.application.paging.ListCursor;
 import org.justonce.catalogue.Product;
 import org.justonce.order.command.OrderDetails;
 import org.justonce.order.query.OrderFilter;
+import org.justonce.order.query.OrderFilters;
 import org.justonce.order.query.OrderList;
+import org.justonce.order.search.MetadataIndex;
 import org.justonce.payment.AmountRule;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Door;
@@ -32,6 +35,8 @@ import org.justonce.platform.TestDatabase;
 
 /** What the list of orders promises, on any database. */
 abstract class OrderPageContract {
+
+  static final MetadataIndex INDEX = new MetadataIndex(TestedOrders.SEARCHABLE_KEYS);
 
   private static final Instant START = Instant.parse("2026-01-01T00:00:00.000001Z");
   private static final int ORDERS = 7;
@@ -64,7 +69,7 @@ abstract class OrderPageContract {
   void ordersOfOneInstantAreOrderedByTheirId() {
     database.run(
         em -> {
-          List<Order> page = OrderList.loadWithLines(em, ofTenant(null), null, 100);
+          List<Order> page = OrderList.load(em, INDEX, ofTenant(null), null, 100);
           assertThat(page)
               .isSortedAccordingTo(
                   Comparator.comparing(Order::createdAt).thenComparing(Order::id).reversed());
@@ -101,7 +106,7 @@ abstract class OrderPageContract {
   void everyOrderComesWithAllItsLinesInOrder() {
     database.run(
         em -> {
-          for (Order order : OrderList.loadWithLines(em, ofTenant(null), null, 2)) {
+          for (Order order : OrderList.load(em, INDEX, ofTenant(null), null, 2)) {
             assertThat(order.lines()).extracting(OrderLine::lineNumber).containsExactly(1, 2, 3);
             assertThat(order.lines()).extracting(OrderLine::sku).containsExactly(skus);
           }
@@ -114,7 +119,7 @@ abstract class OrderPageContract {
     while (true) {
       ListCursor after = cursor;
       List<Order> page =
-          database.commit(em -> OrderList.loadWithLines(em, ofTenant(null), after, size));
+          database.commit(em -> OrderList.load(em, INDEX, ofTenant(null), after, size));
       if (page.isEmpty()) {
         return seen;
       }
@@ -129,13 +134,13 @@ abstract class OrderPageContract {
   private ListCursor cursorAfter(int count) {
     return database.commit(
         em -> {
-          Order last = OrderList.loadWithLines(em, ofTenant(null), null, count).get(count - 1);
+          Order last = OrderList.load(em, INDEX, ofTenant(null), null, count).get(count - 1);
           return new ListCursor(last.createdAt(), last.id());
         });
   }
 
   private OrderFilter ofTenant(OrderStatus status) {
-    return OrderFilter.ofTenant(tenant, status, null, false, false);
+    return OrderFilters.ofTenant(tenant, status, false);
   }
 
   private List<String> ids(OrderStatus status, ListCursor after, int limit) {
@@ -144,29 +149,36 @@ abstract class OrderPageContract {
 
   private List<String> found(OrderFilter filter, ListCursor after, int limit) {
     return database.commit(
-        em -> OrderList.loadWithLines(em, filter, after, limit).stream().map(Order::id).toList());
+        em -> OrderList.load(em, INDEX, filter, after, limit).stream().map(Order::id).toList());
   }
 
   @Test
   void withoutATenantThoseOfAllAreFound() {
     List<String> all =
         found(
-            new OrderFilter(TenantScope.ALL, null, null, null, null, null, false, false),
+            new OrderFilter(TenantScope.ALL, null, null, null, null, null, false, false, Map.of()),
             null,
             1000);
     assertThat(all)
         .doesNotHaveDuplicates()
         .hasSizeGreaterThan(ORDERS)
         .containsAll(ids(null, null, 100))
-        .containsAll(
-            found(OrderFilter.ofTenant("other-" + tenant, null, null, false, false), null, 100));
+        .containsAll(found(OrderFilters.ofTenant("other-" + tenant, null, false), null, 100));
   }
 
   @Test
   void theBoundsOfATimeAreNoPartOfIt() {
     OrderFilter between =
         new OrderFilter(
-            TenantScope.of(tenant), null, null, null, START, START.plusNanos(3_000), false, false);
+            TenantScope.of(tenant),
+            null,
+            null,
+            null,
+            START,
+            START.plusNanos(3_000),
+            false,
+            false,
+            Map.of());
     assertThat(found(between, null, 100)).isEqualTo(ids(null, null, 100).subList(1, 5));
     assertThat(found(between, cursorAfter(3), 100)).isEqualTo(ids(null, null, 100).subList(3, 5));
   }
@@ -194,13 +206,15 @@ abstract class OrderPageContract {
         });
     assertThat(
             found(
-                new OrderFilter(TenantScope.ALL, null, null, reference, null, null, false, false),
+                new OrderFilter(
+                    TenantScope.ALL, null, null, reference, null, null, false, false, Map.of()),
                 null,
                 100))
         .containsExactly(all.get(0), all.get(1));
     assertThat(
             found(
-                new OrderFilter(TenantScope.ALL, null, null, reference, null, null, false, false),
+                new OrderFilter(
+                    TenantScope.ALL, null, null, reference, null, null, false, false, Map.of()),
                 cursorAfter(1),
                 100))
         .containsExactly(all.get(1));
@@ -214,7 +228,8 @@ abstract class OrderPageContract {
                     null,
                     null,
                     false,
-                    false),
+                    false,
+                    Map.of()),
                 null,
                 100))
         .isEmpty();
@@ -229,7 +244,8 @@ abstract class OrderPageContract {
                 .executeUpdate());
     assertThat(
             found(
-                new OrderFilter(TenantScope.ALL, null, null, reference, null, null, false, false),
+                new OrderFilter(
+                    TenantScope.ALL, null, null, reference, null, null, false, false, Map.of()),
                 null,
                 100))
         .as("an operator has applied it to another order")

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.justonce.application.TenantScope;
+import org.justonce.application.paging.SortedQuery;
 import org.justonce.order.command.OrderDetails;
 import org.justonce.order.command.PlaceOrder;
 import org.justonce.order.job.MetadataIndexing;
@@ -28,7 +29,6 @@ import org.justonce.payment.Door;
 import org.justonce.payment.PaymentFact;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
-import org.justonce.platform.ListQuery;
 import org.justonce.platform.OnEachDatabase;
 import org.justonce.platform.OnEachDatabase.BeforeDatabase;
 import org.justonce.platform.Rivals;
@@ -71,9 +71,16 @@ class PersonalDataTest {
   }
 
   private List<String> find(String keys, String value) {
-    ListQuery query = new ListQuery("SELECT id FROM customer_order");
-    new MetadataIndex(keys).addValueFilter(query, value);
-    return shop.transactions.commit(() -> query.rows(database, row -> row.getString(1), 1000));
+    List<SortedQuery> queries =
+        new MetadataIndex(keys)
+            .withText(
+                value, (tables, time) -> new SortedQuery("SELECT id FROM " + tables, time, "0"));
+    return shop.transactions.commit(
+        () ->
+            queries.stream()
+                .flatMap(
+                    each -> each.query().rows(database, row -> row.getString(1), 1000).stream())
+                .toList());
   }
 
   private List<String> indexedKeys(String order) {
@@ -82,9 +89,12 @@ class PersonalDataTest {
   }
 
   private MetadataIndexing indexing(String keys) {
-    return new MetadataIndexing(
-        new MetadataIndex(keys),
-        shop.transactions.proxyOf(MetadataBackfill.class, new MetadataBackfill(database)));
+    return new MetadataIndexing(new MetadataIndex(keys), backfill(keys));
+  }
+
+  private MetadataBackfill backfill(String keys) {
+    return shop.transactions.proxyOf(
+        MetadataBackfill.class, new MetadataBackfill(database, new MetadataIndex(keys)));
   }
 
   private void execute(String sql, Object... values) {
@@ -139,8 +149,7 @@ class PersonalDataTest {
 
   @Test
   void erasureRemovesTheIndexEntryEvenWhileTheOrderIsBeingIndexed() {
-    MetadataBackfill backfill =
-        shop.transactions.proxyOf(MetadataBackfill.class, new MetadataBackfill(database));
+    MetadataBackfill backfill = backfill("email,late");
     for (String key : List.of("email", "late", "late", "late", "late", "late", "late")) {
       String order = place(key);
       AtomicBoolean isFirst = new AtomicBoolean(true);
@@ -151,7 +160,7 @@ class PersonalDataTest {
             if (isFirst.getAndSet(false)) {
               return shop.metadataErasure.erase(order);
             }
-            backfill.index(order, key);
+            backfill.index(order);
             return true;
           });
 

@@ -57,6 +57,7 @@ import org.justonce.upgrade.UpgradeJobs;
 public final class TestedOrders {
 
   public static final String TENANT = "acme";
+  public static final String SEARCHABLE_KEYS = "email,name,company";
 
   public final Transactions transactions;
   public final TestedCatalogue stock;
@@ -109,7 +110,7 @@ public final class TestedOrders {
             entities,
             new OrderReader(testDatabase.dataSource()),
             payments,
-            new MetadataIndex("email"),
+            new MetadataIndex(SEARCHABLE_KEYS),
             TestedMessaging.outbox(transactions),
             TestWebhookQueues.webhookSubscribers(),
             database,

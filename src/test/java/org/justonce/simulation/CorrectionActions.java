@@ -9,7 +9,7 @@ import java.util.function.ToLongFunction;
 import org.justonce.correction.Correction;
 import org.justonce.order.OrderView;
 import org.justonce.order.TestedOrders;
-import org.justonce.order.query.OrderFilter;
+import org.justonce.order.query.OrderFilters;
 import org.justonce.payment.AmountRule;
 import org.justonce.payment.receipt.Receipt;
 import org.justonce.security.ApiClient;
@@ -50,7 +50,7 @@ record CorrectionActions(SimulationState state, Operators operators) {
     Map<String, Long> amounts = new TreeMap<>();
     for (OrderView order :
         state.shop.services.queries.list(
-            OrderFilter.ofTenant(TestedOrders.TENANT, null, null, false, false), null, 100)) {
+            OrderFilters.ofTenant(TestedOrders.TENANT, null, false), null, 100)) {
       amounts.put(order.id(), order.dueMinor() + order.owedMinor());
     }
     return amounts;

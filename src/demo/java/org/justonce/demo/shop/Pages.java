@@ -1,20 +1,28 @@
 package org.justonce.demo.shop;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 import static org.justonce.demo.web.Html.escape;
 
 import jakarta.json.JsonObject;
+import java.net.URLEncoder;
 import java.util.List;
+import java.util.Locale;
 import java.util.UUID;
 import org.justonce.demo.web.Html;
 import org.justonce.demo.web.Jsons;
 import org.justonce.demo.web.Reply;
 import org.justonce.demo.web.Request;
 
-/** The shop's two pages: the cart and an order. */
+/** The shop's pages: the cart, an order, and a customer's orders. */
 record Pages(Justonce justonce, Shipping shipping) {
 
   private static final String RELOAD = "<script>setTimeout(() => location.reload(), 1000)</script>";
+
+  private static final String EMAIL_FIELD =
+      """
+      <p><label for="email">E-mail address</label>
+      <input type="email" id="email" name="email" autocomplete="email" required></p>""";
 
   Reply cart(List<String> skus) {
     String rows =
@@ -24,8 +32,58 @@ record Pages(Justonce justonce, Shipping shipping) {
         "Your cart",
         """
         <form method="post" action="/checkout?cart=%s"><table><tr><th>Product<th>Price<th>Quantity</tr>%s</table>
-        <button class="primary">Check out</button></form>"""
-            .formatted(UUID.randomUUID(), rows));
+        <p><label for="name">Name</label> <input id="name" name="name" autocomplete="name" required></p>
+        %s<button class="primary">Check out</button></form>"""
+            .formatted(UUID.randomUUID(), rows, EMAIL_FIELD));
+  }
+
+  /** A real shop takes the address from its login, so that customers see only their own orders. */
+  Reply myOrders(Request request) {
+    String email = Request.decode(request.query().replaceFirst("^email=", ""));
+    if (email.isBlank()) {
+      return page(
+          200,
+          "My orders",
+          "<form>" + EMAIL_FIELD + "<button class=\"primary\">Show my orders</button></form>");
+    }
+    String rows =
+        Jsons.objects(justonce.get(ordersOf(email)), "items").stream()
+            .map(Pages::orderRow)
+            .collect(joining());
+    return page(
+        200,
+        "Orders of " + email,
+        rows.isEmpty()
+            ? "<p>You have no orders yet.</p>"
+            : "<table><tr><th>Order<th>Items<th>Total<th>Status</tr>" + rows + "</table>");
+  }
+
+  /** The path is the same in this shop and in Justonce's API, which returns the newest 50. */
+  private static String ordersOf(String email) {
+    return "/orders?email=" + URLEncoder.encode(email, UTF_8);
+  }
+
+  private static String orderRow(JsonObject order) {
+    String id = order.getString("id");
+    return "<tr><td><a href=\"/orders/%s\">%s</a><td>%s<td>%s<td>%s</tr>"
+        .formatted(
+            id,
+            escape(order.getString("reference", id)),
+            items(order),
+            euros(order, "totalMinor"),
+            isUnpaid(order) ? "unpaid" : order.getString("status").toLowerCase(Locale.ROOT));
+  }
+
+  private static String items(JsonObject order) {
+    return Jsons.objects(order, "lines").stream().map(Pages::item).collect(joining("<br>"));
+  }
+
+  private static String item(JsonObject line) {
+    int returned = line.getInt("returnedQuantity");
+    return line.getInt("quantity")
+        + " × "
+        + escape(line.getString("name"))
+        + (returned == 0 ? "" : " (" + returned + " returned)");
   }
 
   private static String row(JsonObject product) {
@@ -44,11 +102,14 @@ record Pages(Justonce justonce, Shipping shipping) {
         200,
         "Order " + order.getString("reference", request.id()),
         """
-        <p class="amount">%s</p>%s
+        <p class="amount">%s</p><p>%s</p>%s
+        <p><a href="%s">All my orders</a></p>
         <p><a href="%s/admin/order.xhtml?id=%s">See this order in Justonce's console</a></p>"""
             .formatted(
                 euros(order, "totalMinor"),
+                items(order),
                 state(order, request.query().equals("paid")),
+                ordersOf(order.getJsonObject("metadata").getString("email", "")),
                 justonce.address(),
                 order.getString("id")));
   }
@@ -90,6 +151,10 @@ record Pages(Justonce justonce, Shipping shipping) {
   private static Reply page(int status, String title, String content) {
     return Reply.html(
         status,
-        Html.page("#6b3a1e", "<b>Example Roasters</b> <a href=\"/\">New cart</a>", title, content));
+        Html.page(
+            "#6b3a1e",
+            "<b>Example Roasters</b> <a href=\"/\">New cart</a> <a href=\"/orders\">My orders</a>",
+            title,
+            content));
   }
 }

@@ -8,6 +8,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import org.justonce.client.JustonceClient;
 import org.justonce.demo.web.HttpError;
@@ -25,6 +26,7 @@ public record Shop(Justonce justonce, String provider, URI address, List<String>
     Pages pages = new Pages(justonce, shipping);
     server.on("GET /", request -> pages.cart(skus));
     server.on("POST /checkout", this::checkOut);
+    server.on("GET /orders", pages::myOrders);
     server.on("GET /orders/{id}", pages::order);
     server.on("POST /orders/{id}/payment", request -> pay(request.id()));
     server.on("POST /webhook", shipping::receive);
@@ -33,8 +35,14 @@ public record Shop(Justonce justonce, String provider, URI address, List<String>
   }
 
   private Reply checkOut(Request request) {
+    Map<String, String> form = request.form();
+    String email = Objects.requireNonNullElse(form.remove("email"), "").strip();
+    String name = Objects.requireNonNullElse(form.remove("name"), "").strip();
+    if (!email.matches("[^@\\s]+@[^@\\s]+") || name.isEmpty()) {
+      throw new HttpError(400, "Go back, and enter your name and your e-mail address.");
+    }
     List<JsonObject> lines =
-        request.form().entrySet().stream()
+        form.entrySet().stream()
             .map(Shop::line)
             .filter(line -> Jsons.number(line, "quantity") > 0)
             .toList();
@@ -51,7 +59,9 @@ public record Shop(Justonce justonce, String provider, URI address, List<String>
             .add("reference", reference)
             .add("currency", "EUR")
             .add("lines", Jsons.array(lines))
-            .add("metadata", Jsons.object().add("content", content));
+            .add(
+                "metadata",
+                Jsons.object().add("email", email).add("name", name).add("content", content));
     return pay(justonce.send("POST", "/orders", order, key).getString("id"));
   }
 

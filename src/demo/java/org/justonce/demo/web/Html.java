@@ -18,6 +18,8 @@ public final class Html {
       th, td { text-align: left; vertical-align: baseline; padding: .5rem .5rem .5rem 0; border-bottom: 1px solid #8884; }
       fieldset { border: 1px solid #8886; border-radius: .4rem; margin: 1rem 0; }
       fieldset label { display: block; padding: .15rem 0; }
+      p label { display: block; }
+      p input { width: 100%; max-width: 20rem; box-sizing: border-box; font: inherit; }
       input[type=number] { width: 5rem; font: inherit; }
       button { font: inherit; padding: .5rem 1.25rem; margin: .25rem .5rem .25rem 0; cursor: pointer;
         color: inherit; background: none; border: 1px solid #888; border-radius: .4rem; }

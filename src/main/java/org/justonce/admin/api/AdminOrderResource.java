@@ -28,19 +28,25 @@ import org.justonce.admin.approval.DualControl;
 import org.justonce.admin.approval.ResultOrApproval;
 import org.justonce.application.TenantScope;
 import org.justonce.application.json.RequestDocument;
+import org.justonce.application.paging.ListParameters;
 import org.justonce.application.paging.PageResponse;
+import org.justonce.application.paging.QueryParameter;
+import org.justonce.application.paging.TimeRange;
 import org.justonce.correction.Correction;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.order.ChangeResult;
+import org.justonce.order.OrderStatus;
 import org.justonce.order.OrderView;
 import org.justonce.order.api.ChangeResponses;
 import org.justonce.order.api.HistoryPageRequest;
 import org.justonce.order.api.OfOrder;
+import org.justonce.order.api.OrderListParameters;
 import org.justonce.order.api.PaidAnswer;
 import org.justonce.order.api.PaymentDoor;
 import org.justonce.order.api.Refusals;
 import org.justonce.order.command.CapturePayment;
 import org.justonce.order.erasure.MetadataErasure;
+import org.justonce.order.query.OrderFilter;
 import org.justonce.order.query.OrderQueries;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Decision;
@@ -71,12 +77,25 @@ public class AdminOrderResource {
   @Context private HttpServletRequest request;
   @Context private UriInfo uri;
 
-  /** Responds 200 with a page of orders, newest first. Errors: 400. */
+  /** Responds 200 with a page of orders, newest first. Errors: 400, 422. */
   @GET
   @RolesAllowed({Roles.VIEWER, Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
-  public Response list(@BeanParam OrderSearch search) {
-    OrderSearch.Page page = search.read(CurrentCaller::tenantFilter);
-    List<OrderView> found = orders.list(page.filter(), page.after(), page.limit() + 1);
+  public Response list(
+      @BeanParam OrderListParameters parameters,
+      @QueryParam("tenant") String tenant,
+      @QueryParam("providerRef") String providerRef,
+      @QueryParam("createdAfter") String createdAfter,
+      @QueryParam("createdBefore") String createdBefore) {
+    OrderFilter filter =
+        parameters.filter(
+            uri.getQueryParameters(),
+            CurrentCaller.tenantFilter(QueryParameter.text("tenant", tenant)),
+            QueryParameter.text("providerRef", providerRef),
+            new TimeRange(
+                QueryParameter.instant("createdAfter", createdAfter),
+                QueryParameter.instant("createdBefore", createdBefore)));
+    ListParameters<OrderStatus> page = parameters.page();
+    List<OrderView> found = orders.list(filter, page.after(), page.limit() + 1);
     return PageResponse.of(
         uri, found, page.limit(), AdminOrderResource::adminJson, last -> last.cursor().encode());
   }

@@ -19,6 +19,7 @@ import org.justonce.correction.FoundData;
 import org.justonce.correction.PaymentShare;
 import org.justonce.order.command.CapturePayment;
 import org.justonce.order.command.PlaceOrder;
+import org.justonce.order.command.ReturnLines;
 import org.justonce.order.plan.OrderEffect;
 import org.justonce.payment.AmountRule;
 import org.justonce.payment.Decision;
@@ -27,7 +28,6 @@ import org.justonce.payment.ResolutionAction;
 import org.justonce.platform.Identifiers;
 import org.justonce.refund.RefundOrder;
 import org.justonce.refund.RefundRecord;
-import org.justonce.refund.ReturnLines;
 import org.justonce.security.AuditAction;
 import org.justonce.security.AuditedMoney.Outcome;
 

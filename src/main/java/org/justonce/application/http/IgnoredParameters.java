@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /**
  * Lists in a response header the query parameters that a resource method does not declare, so that
  * a client notices a misspelt filter. A method declares parameters by {@link QueryParam}, also on
- * the fields of a {@link BeanParam}.
+ * the fields of a {@link BeanParam}. A name that ends with a dot stands for all that begin with it.
  */
 @ApplicationScoped
 public class IgnoredParameters {
@@ -35,7 +35,8 @@ public class IgnoredParameters {
   /** Sets the header if the method ignores any of the given URL-decoded parameter names. */
   public void report(Method method, Set<String> sentNames, HttpServletResponse response) {
     Set<String> ignored = new TreeSet<>(sentNames);
-    ignored.removeAll(namesByMethod.computeIfAbsent(method, IgnoredParameters::declaredBy));
+    Set<String> declared = namesByMethod.computeIfAbsent(method, IgnoredParameters::declaredBy);
+    ignored.removeIf(name -> declared.contains(name.replaceFirst("(?s)\\..*", ".")));
     ignored.remove("");
     if (!ignored.isEmpty()) {
       response.setHeader(HEADER, headerValue(ignored));

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Function;
@@ -109,6 +110,26 @@ public final class QueryParameter {
       // said below
     }
     throw invalid("'" + name + "' must be a day such as 2030-12-31.");
+  }
+
+  /**
+   * The period of {@code from} and {@code to}, which both belong to it. Each is a day in the
+   * business time zone, or an instant.
+   *
+   * @throws ProblemException 400 {@code invalid-parameter}
+   */
+  public static TimeRange period(String from, String to) {
+    TimeRange days =
+        TimeRange.ofDays(
+            isTime(from) ? null : day("from", from), isTime(to) ? null : day("to", to));
+    return days.intersect(
+        new TimeRange(
+            isTime(from) ? instant("from", from).minus(1, ChronoUnit.MICROS) : null,
+            isTime(to) ? instant("to", to).plus(1, ChronoUnit.MICROS) : null));
+  }
+
+  private static boolean isTime(String value) {
+    return value != null && value.contains(":");
   }
 
   /**

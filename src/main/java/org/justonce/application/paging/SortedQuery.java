@@ -102,6 +102,11 @@ public final class SortedQuery {
     return query;
   }
 
+  /** Returns the query for a page of the API, newest first; the cursor is null for the first. */
+  public ListQuery newestAfter(ListCursor after) {
+    return query.orderBy(timeColumn + " DESC", "id DESC").after(after, ListCursor::keys);
+  }
+
   public SortedQuery within(TimeRange range) {
     return and(timeColumn + " > ?", range.after()).and(timeColumn + " < ?", range.before());
   }

@@ -6,12 +6,7 @@ import jakarta.inject.Named;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.function.ObjLongConsumer;
-import java.util.stream.Stream;
-import org.justonce.catalogue.Product;
-import org.justonce.catalogue.ProductQueries;
 import org.justonce.console.page.Amounts;
 import org.justonce.order.OrderView;
 import org.justonce.order.command.Adjustment;
@@ -27,29 +22,15 @@ public class OrderSummary {
   private static final int MAX_RELATED = 5;
 
   @Inject private OrderPage orderPage;
-  @Inject private ProductQueries products;
   @Inject private OrderList orders;
   @Inject private MetadataIndex metadataIndex;
 
-  private Map<String, Product> productsBySku;
   private List<OrderList.Row> relatedOrders;
 
   /** A row of the totals below the items. A main row is emphasized. */
   public record Sum(String label, String amount, boolean isMain) {}
 
   public record MetadataField(String key, String value) {}
-
-  /** Returns the current name of the line's product, or else the line's own name or its SKU. */
-  public String nameOf(OrderView.Line line) {
-    if (line.sku() == null) {
-      return line.name();
-    }
-    if (productsBySku == null) {
-      Stream<String> skus = orderPage.getOrder().lines().stream().map(OrderView.Line::sku);
-      productsBySku = products.findBySkus(skus.filter(Objects::nonNull).toList());
-    }
-    return Optional.ofNullable(productsBySku.get(line.sku())).map(Product::name).orElse(line.sku());
-  }
 
   public List<Sum> getSums() {
     return orderPage.getOrder() == null ? List.of() : sums(orderPage.getOrder());

@@ -16,7 +16,6 @@ import org.justonce.console.page.PageParameters;
 import org.justonce.console.page.PageUrls;
 import org.justonce.console.page.ReasonForm;
 import org.justonce.order.OrderView;
-import org.justonce.order.command.PlaceOrder;
 import org.justonce.order.query.OrderQueries;
 import org.justonce.platform.ProblemException;
 import org.justonce.refund.Refund;
@@ -159,19 +158,10 @@ public class RefundForm extends ReasonForm {
     this.reference = reference;
   }
 
-  public int unreturnedUnits(OrderView.Line item) {
-    return item.quantity()
-        - getItems().stream()
-            .flatMap(refund -> refund.returnLines().stream())
-            .filter(line -> line.sku().equals(item.sku()))
-            .mapToInt(PlaceOrder.Line::quantity)
-            .sum();
-  }
-
   public List<OrderView.Line> getReturnableLines() {
     return Stream.ofNullable(orderPage.getOrder())
         .flatMap(view -> view.lines().stream())
-        .filter(item -> item.sku() != null && unreturnedUnits(item) > 0)
+        .filter(item -> item.sku() != null && item.unreturnedQuantity() > 0)
         .toList();
   }
 }

@@ -4,13 +4,13 @@ import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.EntityTag;
 import jakarta.ws.rs.core.HttpHeaders;
@@ -20,12 +20,11 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import org.justonce.application.TenantScope;
-import org.justonce.application.json.Nfc;
 import org.justonce.application.json.RequestDocument;
 import org.justonce.application.json.RequestDocumentReader;
 import org.justonce.application.paging.ListParameters;
 import org.justonce.application.paging.PageResponse;
-import org.justonce.application.paging.QueryParameter;
+import org.justonce.application.paging.TimeRange;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.order.CaptureService;
 import org.justonce.order.DeadlineService;
@@ -86,7 +85,7 @@ public class OrderResource {
     if (result instanceof PlaceResult.Invalid invalid) {
       return Problem.validation(invalid.errors()).toResponse();
     }
-    return Refusals.toResponse(((PlaceResult.Refused) result).refusal());
+    return ((PlaceResult.Refused) result).problem().toResponse();
   }
 
   private Response orderResponse(Response.Status status, OrderView order) {
@@ -118,25 +117,11 @@ public class OrderResource {
 
   /** 200 with a page of orders, newest first; the Link header leads to the next page. */
   @GET
-  public Response list(
-      @QueryParam("status") String status,
-      @QueryParam("reference") String reference,
-      @QueryParam("overdue") String overdue,
-      @QueryParam("owed") String owed,
-      @QueryParam("limit") String limit,
-      @QueryParam("after") String after) {
-    ListParameters<OrderStatus> page = ListParameters.read(OrderStatus.class, status, limit, after);
-    String orderNumber = Nfc.normalize(QueryParameter.text("reference", reference));
-    List<OrderView> found =
-        queries.list(
-            OrderFilter.ofTenant(
-                CallerTenant.require(request),
-                page.status(),
-                orderNumber,
-                Boolean.TRUE.equals(QueryParameter.truth("overdue", overdue)),
-                Boolean.TRUE.equals(QueryParameter.truth("owed", owed))),
-            page.after(),
-            page.limit() + 1);
+  public Response list(@BeanParam OrderListParameters parameters) {
+    ListParameters<OrderStatus> page = parameters.page();
+    OrderFilter filter =
+        parameters.filter(uri.getQueryParameters(), tenant(), null, TimeRange.UNBOUNDED);
+    List<OrderView> found = queries.list(filter, page.after(), page.limit() + 1);
     return PageResponse.of(
         uri, found, page.limit(), OrderView::json, last -> last.cursor().encode());
   }

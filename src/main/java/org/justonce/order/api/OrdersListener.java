@@ -11,7 +11,6 @@ import jakarta.jms.MessageListener;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.stream.Stream;
-import org.justonce.application.Refusal;
 import org.justonce.application.TenantScope;
 import org.justonce.messaging.BrokerSession;
 import org.justonce.messaging.ConsumedQueue;
@@ -119,8 +118,7 @@ public class OrdersListener implements MessageListener {
     if (result instanceof PlaceResult.Invalid invalid) {
       return new CommandResult.Rejected(Problem.validation(invalid.errors()));
     }
-    Refusal rejection = ((PlaceResult.Refused) result).refusal();
-    return new CommandResult.Rejected(Problem.of(rejection.problem(), rejection.detail()));
+    return new CommandResult.Rejected(((PlaceResult.Refused) result).problem());
   }
 
   /** The listener as a CDI bean, for the code that monitors the queue or polls it for messages. */

@@ -5,6 +5,8 @@ import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import org.justonce.application.job.JobSchedule;
 import org.justonce.application.paging.ListCursor;
 import org.justonce.order.search.MetadataBackfill;
@@ -44,22 +46,18 @@ public class MetadataIndexing {
   /** Indexes missing orders. After a node's first run, it skips those within the commit margin. */
   public synchronized void catchUp(Instant now) {
     Instant cutoff = now.minus(COMMIT_MARGIN);
-    for (String metadataKey : index.searchableKeys()) {
-      Instant from = backfill.completeUntil(metadataKey);
-      ListCursor last = null;
-      do {
-        MetadataBackfill.Batch batch =
-            backfill.read(metadataKey, from, hasRun ? cutoff : now, last, BATCH_SIZE);
-        for (String orderId : batch.unindexedOrderIds()) {
-          backfill.index(orderId, metadataKey);
-        }
-        if (Thread.currentThread().isInterrupted()) {
-          return;
-        }
-        last = batch.last();
-      } while (last != null);
-      backfill.markComplete(metadataKey, cutoff);
-    }
+    List<String> keys = index.searchableKeys();
+    Instant from = Collections.min(keys.stream().map(backfill::completeUntil).toList());
+    ListCursor last = null;
+    do {
+      MetadataBackfill.Batch batch = backfill.read(from, hasRun ? cutoff : now, last, BATCH_SIZE);
+      batch.unindexedOrderIds().forEach(backfill::index);
+      if (Thread.currentThread().isInterrupted()) {
+        return;
+      }
+      last = batch.last();
+    } while (last != null);
+    keys.forEach(key -> backfill.markComplete(key, cutoff));
     hasRun = true;
   }
 }

@@ -1,6 +1,7 @@
 package org.justonce.order.query;
 
 import java.time.Instant;
+import java.util.Map;
 import org.justonce.application.TenantScope;
 import org.justonce.order.OrderStatus;
 
@@ -14,6 +15,7 @@ import org.justonce.order.OrderStatus;
  * @param createdBefore exclusive
  * @param onlyOverdue whether the orders must be unpaid invoices past their due date
  * @param onlyOwed whether the orders must be paid, but lack money again
+ * @param customer the whole values that searchable metadata keys must have; empty for any customer
  */
 public record OrderFilter(
     TenantScope tenant,
@@ -23,12 +25,5 @@ public record OrderFilter(
     Instant createdAfter,
     Instant createdBefore,
     boolean onlyOverdue,
-    boolean onlyOwed) {
-
-  /** A filter for one tenant's orders. A null status or reference matches any order. */
-  public static OrderFilter ofTenant(
-      String tenant, OrderStatus status, String reference, boolean onlyOverdue, boolean onlyOwed) {
-    return new OrderFilter(
-        TenantScope.of(tenant), status, reference, null, null, null, onlyOverdue, onlyOwed);
-  }
-}
+    boolean onlyOwed,
+    Map<String, String> customer) {}

@@ -11,6 +11,7 @@ import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -43,12 +44,13 @@ import org.justonce.security.CurrentCaller;
 @Transactional(dontRollbackOn = ProblemException.class)
 public class OrderList {
 
-  static final String SELECT =
+  private static final String COLUMNS =
       """
-      SELECT id, created_at, tenant, reference, status, currency, total_minor, paid_minor,
+      id, created_at, tenant, reference, status, currency, total_minor, paid_minor,
         refunded_minor, disputed_minor, lost_minor, written_off_minor, partial_payments, manual_capture, authorization_status, due_at,
-        authorization_json, metadata
-      FROM customer_order""";
+        authorization_json, metadata""";
+
+  static final String SELECT = "SELECT " + COLUMNS + " FROM customer_order";
 
   private static final Duration OVER_REFUND_WINDOW = Duration.ofDays(30);
 
@@ -147,7 +149,7 @@ public class OrderList {
    *
    * @param providerRef the reference of a receipt of which a part pays the order, or names it
    * @param total in major units, such as 12.90
-   * @param metadata the value of an indexed metadata key, such as an email address
+   * @param metadata the value of a searchable key, such as an e-mail address, or words of it
    */
   public record Filter(
       TenantScope tenant,
@@ -164,30 +166,44 @@ public class OrderList {
    * @throws ProblemException 400 {@code invalid-parameter} for an invalid cursor
    */
   public List<Row> page(Filter filter, Paging page) {
+    if (filter.metadata() != null) {
+      return merge(
+          metadataIndex.withText(filter.metadata(), OrderList::callersOrders).stream()
+              .map(orders -> applyFilter(orders, filter, database).andAmount(filter.total())),
+          page);
+    }
     if (filter.total() == null || (filter.state() != null && filter.state().isSelective())) {
       return queryFor(filter).andAmount(filter.total()).read(database, page, OrderList::row);
     }
     database.limitStatements();
     TenantScope callerScope = CurrentCaller.scope();
-    return new OrderTotalIndex(database)
-        .ranges(filter.total(), callerScope.isAll() ? filter.tenant() : callerScope).stream()
-            .map(
-                range ->
-                    queryFor(filter)
-                        .and("total_minor = ?", range.totalMinor())
-                        .and("currency = ?", range.currency())
-                        .and("tenant = ?", range.tenant()))
-            .flatMap(selection -> selection.read(database, page, OrderList::row).stream())
-            .sorted(page.sort().comparator())
-            .limit(page.limit())
-            .toList();
+    return merge(
+        new OrderTotalIndex(database)
+            .ranges(filter.total(), callerScope.isAll() ? filter.tenant() : callerScope).stream()
+                .map(
+                    range ->
+                        queryFor(filter)
+                            .and("total_minor = ?", range.totalMinor())
+                            .and("currency = ?", range.currency())
+                            .and("tenant = ?", range.tenant())),
+        page);
+  }
+
+  /** Reads a page of each query, and returns the page of them all, with each order once. */
+  private List<Row> merge(Stream<SortedQuery> queries, Paging page) {
+    Map<String, Row> rows = new HashMap<>();
+    queries.forEach(
+        orders ->
+            orders.read(database, page, OrderList::row).forEach(row -> rows.put(row.id(), row)));
+    return rows.values().stream().sorted(page.sort().comparator()).limit(page.limit()).toList();
   }
 
   /** A tenant's newest orders with this value under one searchable key. Transaction: required. */
   public List<Row> withMetadata(String tenant, String key, String value, int limit) {
-    SortedQuery orders = callersOrders().and("tenant = ?", tenant);
-    new MetadataIndex(key).addValueFilter(orders.query(), value);
-    return orders.read(database, new Paging(Sort.NEWEST, null, limit), OrderList::row);
+    return merge(
+        metadataIndex.withValues(Map.of(key, value), OrderList::callersOrders).stream()
+            .map(orders -> orders.and("tenant = ?", tenant)),
+        new Paging(Sort.NEWEST, null, limit));
   }
 
   /** The orders with these ids, by id; unknown ones are left out. Transaction: required. */
@@ -216,13 +232,17 @@ public class OrderList {
   }
 
   /**
-   * Returns a page of committed orders with their lines, newest first. Transaction: mandatory; the
-   * lines are read at their first use.
+   * Returns a page of committed orders, newest first. Transaction: mandatory.
    *
    * @param after the last order of the previous page; null for the first page
+   * @throws ProblemException 422 {@code validation-failed} if a metadata key is not searchable
    */
-  public static List<Order> loadWithLines(
-      EntityManager entityManager, OrderFilter parameters, ListCursor after, int limit) {
+  public static List<Order> load(
+      EntityManager entityManager,
+      MetadataIndex index,
+      OrderFilter parameters,
+      ListCursor after,
+      int limit) {
     Database database = new Database(entityManager);
     Filter filter =
         new Filter(
@@ -233,37 +253,38 @@ public class OrderList {
             null,
             null,
             new TimeRange(parameters.createdAfter(), parameters.createdBefore()));
-    List<Object> ids =
-        applyFilter(select("SELECT id, created_at FROM customer_order"), filter, database)
-            .query()
-            .and("status = ?", parameters.status())
-            .and(parameters.onlyOwed() ? OrderBalance.IS_OWED_SQL : null)
-            .orderBy("created_at DESC", "id DESC")
-            .after(after, ListCursor::keys)
-            .columns(entityManager, database, limit, "")
-            .stream()
-            .map(columns -> columns[0])
-            .toList();
+    MetadataIndex.Selection selection = (tables, time) -> select("id, created_at", tables, time);
+    if (!parameters.customer().isEmpty()) {
+      // This also rules out a generic plan, which would sort all orders of a regular customer.
+      database.limitStatements();
+    }
+    List<Object> ids = new ArrayList<>();
+    for (SortedQuery orders :
+        parameters.customer().isEmpty()
+            ? List.of(selection.from("customer_order", "created_at"))
+            : index.withValues(parameters.customer(), selection)) {
+      applyFilter(orders, filter, database)
+          .and("status = ?", parameters.status())
+          .and(parameters.onlyOwed() ? OrderBalance.IS_OWED_SQL : null)
+          .newestAfter(after)
+          .columns(entityManager, database, limit, "")
+          .forEach(columns -> ids.add(columns[0]));
+    }
     if (ids.isEmpty()) {
       return List.of();
     }
-    // A second query reads all lines, because a join would repeat the metadata for each of them.
     return entityManager
         .createQuery(
             "SELECT o FROM Order o WHERE o.id IN :ids ORDER BY o.createdAt DESC, o.id DESC",
             Order.class)
         .setParameter("ids", ids)
-        .setHint("eclipselink.batch", "o.lines")
-        .setHint("eclipselink.batch.type", "IN")
-        .getResultList();
+        .getResultStream()
+        .limit(limit)
+        .toList();
   }
 
   private SortedQuery queryFor(Filter filter) {
-    SortedQuery orders = applyFilter(callersOrders(), filter, database);
-    if (filter.metadata() != null) {
-      metadataIndex.addValueFilter(orders.query(), filter.metadata());
-    }
-    return orders;
+    return applyFilter(callersOrders(), filter, database);
   }
 
   private static SortedQuery applyFilter(SortedQuery orders, Filter filter, Database database) {
@@ -288,15 +309,12 @@ public class OrderList {
    * Returns the newest orders that are owed, or due, exactly this amount. Transaction: required.
    */
   public List<Row> withAmountDue(long amountMinor, String currency, int limit) {
-    Paging page = new Paging(Sort.NEWEST, null, limit);
-    return Stream.of(
-            "status = 'INVENTORY_RESERVED' AND " + OrderBalance.DUE_SQL + " = ?",
-            OrderBalance.IS_OWED_SQL + " AND " + OrderBalance.OWED_SQL + " = ?")
-        .map(condition -> callersOrders().and(condition, amountMinor).and("currency = ?", currency))
-        .flatMap(orders -> orders.read(database, page, OrderList::row).stream())
-        .sorted(page.sort().comparator())
-        .limit(limit)
-        .toList();
+    return merge(
+        Stream.of(
+                "status = 'INVENTORY_RESERVED' AND " + OrderBalance.DUE_SQL + " = ?",
+                OrderBalance.IS_OWED_SQL + " AND " + OrderBalance.OWED_SQL + " = ?")
+            .map(owed -> callersOrders().and(owed, amountMinor).and("currency = ?", currency)),
+        new Paging(Sort.NEWEST, null, limit));
   }
 
   /**
@@ -338,12 +356,17 @@ public class OrderList {
   }
 
   private static SortedQuery callersOrders() {
-    return select(SELECT).and("tenant = ?", CurrentCaller.scope().singleTenant());
+    return callersOrders("customer_order", "created_at");
+  }
+
+  private static SortedQuery callersOrders(String tables, String timeColumn) {
+    return select(COLUMNS, tables, timeColumn)
+        .and("tenant = ?", CurrentCaller.scope().singleTenant());
   }
 
   /** The "+ 0" keeps a sort by amount off the index of totals, which spans all time. */
-  private static SortedQuery select(String sql) {
-    return new SortedQuery(sql, "created_at", "total_minor + 0");
+  private static SortedQuery select(String columns, String tables, String timeColumn) {
+    return new SortedQuery("SELECT " + columns + " FROM " + tables, timeColumn, "total_minor + 0");
   }
 
   static Row row(ResultSet row) throws SQLException {

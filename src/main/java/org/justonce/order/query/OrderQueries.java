@@ -15,6 +15,7 @@ import org.justonce.application.paging.ListCursor;
 import org.justonce.order.HistoryEntry;
 import org.justonce.order.HistoryView;
 import org.justonce.order.Order;
+import org.justonce.order.OrderLineReader;
 import org.justonce.order.OrderNote;
 import org.justonce.order.OrderStatus;
 import org.justonce.order.OrderStore;
@@ -26,6 +27,7 @@ import org.justonce.payment.receipt.Refundable;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.ListQuery;
+import org.justonce.platform.ProblemException;
 import org.justonce.recovery.Recoveries;
 
 /**
@@ -65,8 +67,7 @@ public class OrderQueries {
 
   /** Returns the order, or empty if it does not exist or belongs to another tenant. */
   public Optional<OrderView> find(TenantScope tenant, String orderId) {
-    database.connect();
-    return orders.read(tenant, orderId).map(orders::view);
+    return orders.find(tenant, orderId).map(orders::view);
   }
 
   /** Returns how much of an order can still be refunded, in minor units. */
@@ -83,14 +84,19 @@ public class OrderQueries {
     return receipts.ofOrder(orderId).pendingMinor();
   }
 
-  /** Returns a page of orders, newest first. */
+  /** Returns a page of orders, newest first; 422 if a metadata key is not searchable. */
+  @Transactional(dontRollbackOn = ProblemException.class)
   public List<OrderView> list(OrderFilter filter, ListCursor after, int limit) {
     database.connect();
-    List<Order> page = OrderList.loadWithLines(entityManager, filter, after, limit);
-    Map<String, List<Payment>> paymentsByOrder =
-        payments.applied(page.stream().map(Order::id).toList());
+    List<Order> page = OrderList.load(entityManager, orders.index(), filter, after, limit);
+    List<String> ids = page.stream().map(Order::id).toList();
+    Map<String, List<OrderView.Line>> lines = OrderLineReader.read(database, ids);
+    Map<String, List<Payment>> applied = payments.applied(ids);
     return page.stream()
-        .map(order -> OrderView.of(order, paymentsByOrder.getOrDefault(order.id(), List.of())))
+        .map(
+            order ->
+                OrderView.of(
+                    order, lines.get(order.id()), applied.getOrDefault(order.id(), List.of())))
         .toList();
   }
 

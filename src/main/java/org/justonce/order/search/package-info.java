@@ -1,2 +1,2 @@
-/** The index by which operators find orders by a value of their metadata. */
+/** The index by which shops and operators find a customer's orders by their metadata. */
 package org.justonce.order.search;

@@ -34,7 +34,7 @@ import org.justonce.order.TestedOrders;
 import org.justonce.order.command.CapturePayment;
 import org.justonce.order.command.ExtendOrder;
 import org.justonce.order.command.PlaceOrder;
-import org.justonce.order.query.OrderFilter;
+import org.justonce.order.query.OrderFilters;
 import org.justonce.order.query.PaymentList;
 import org.justonce.payment.AmountRule;
 import org.justonce.payment.Arrival;
@@ -111,11 +111,7 @@ class InvoicePaymentsTest {
   }
 
   private List<String> overdueOrderIds() {
-    return shop
-        .services
-        .queries
-        .list(OrderFilter.ofTenant(TENANT, null, null, true, false), null, 9)
-        .stream()
+    return shop.services.queries.list(OrderFilters.ofTenant(TENANT, null, true), null, 9).stream()
         .map(OrderView::id)
         .toList();
   }

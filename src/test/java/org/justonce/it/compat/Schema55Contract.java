@@ -211,6 +211,9 @@ abstract class Schema55Contract extends Schema55HoldsContract {
     assertThat(console.open("orders.xhtml?metadata=ann@example.com").text())
         .contains(orders.id("searchable"))
         .doesNotContain(orders.id("erased"));
+    assertThat(new Api(server, Api.ACME).get(Api.ORDERS + "?email=ann@example.com").send().items())
+        .map(order -> order.getString("id"))
+        .containsExactly(orders.id("searchable"));
     assertThat(console.open("orders.xhtml?metadata=bob@example.com").text())
         .doesNotContain(orders.id("erased"));
   }

@@ -37,6 +37,7 @@ import org.justonce.it.rig.TestBed;
 class ExampleShopIT {
 
   private static final String ENDPOINTS = "/api/v1/webhook-endpoints";
+  private static final String CUSTOMER = "name=Bob&email=bob%40example.org&";
   private static final HttpClient HTTP = HttpClient.newHttpClient();
 
   private final URI shop = URI.create("http://127.0.0.1:" + Ports.free() + "/");
@@ -103,9 +104,12 @@ class ExampleShopIT {
   @Test
   void aDoubleClickADeclineAndRepeatedWebhooksGiveOneOrderOnePaymentAndOneParcel() {
     int availableBefore = grinders().getInt("available");
+    String email = "ann+" + UUID.randomUUID() + "@example.org";
     try (Browser browser = new Browser(app.server().uri("/admin/"))) {
       browser.visit(shop);
       browser.type("Hand grinder", "2");
+      browser.type("Name", "Ann Lee");
+      browser.type("E-mail address", email);
       browser.assertAccessibleAndResponsive("shop-cart");
       browser.doubleClick("Check out");
       browser.awaitText("Choose how this payment ends");
@@ -136,11 +140,21 @@ class ExampleShopIT {
       assertThat(browser.text()).contains(reference, "Parcels shipped: 1.");
       assertThat(grinders().getInt("available")).isEqualTo(availableBefore - 2);
 
+      locationOf(
+          post(shop.resolve("/checkout?cart=" + UUID.randomUUID()), CUSTOMER + "hand-grinder=1"));
+      browser.follow("My orders");
+      browser.type("E-mail address", email);
+      browser.press("Show my orders");
+      browser.awaitText("2 × Hand grinder");
+      assertThat(browser.text()).contains("178.00 EUR", "paid").containsOnlyOnce("W-");
+      browser.assertAccessibleAndResponsive("shop-my-orders");
+      browser.follow(reference);
+
       browser.follow("See this order in Justonce's console");
       browser.type("API key", Api.OPERATOR);
       browser.press("Log in");
       browser.awaitText("Duplicate payment ignored");
-      assertThat(browser.text()).contains(reference, "card declined");
+      assertThat(browser.text()).contains(reference, "card declined", "Ann Lee");
       browser.type("Reason", "changed my mind");
       browser.pressAndConfirm("Refund");
       await().until(() -> page(URI.create(orderPage)).contains("Refunded: 178.00 EUR"));
@@ -186,7 +200,7 @@ class ExampleShopIT {
                             HTTP,
                             checkout,
                             "POST",
-                            HttpRequest.BodyPublishers.ofString("hand-grinder=1"))
+                            HttpRequest.BodyPublishers.ofString(CUSTOMER + "hand-grinder=1"))
                         .sendAsync())
             .limit(4)
             .toList();
@@ -199,8 +213,8 @@ class ExampleShopIT {
     URI checkout = shop.resolve("/checkout?cart=" + UUID.randomUUID());
     int availableBefore = grinders().getInt("available");
 
-    URI firstPaymentPage = locationOf(post(checkout, "hand-grinder=1"));
-    URI secondPaymentPage = locationOf(post(checkout, "hand-grinder=3"));
+    URI firstPaymentPage = locationOf(post(checkout, CUSTOMER + "hand-grinder=1"));
+    URI secondPaymentPage = locationOf(post(checkout, CUSTOMER + "hand-grinder=3"));
 
     assertThat(page(secondPaymentPage)).contains("267.00 EUR");
     assertThat(grinders().getInt("available")).isEqualTo(availableBefore - 3);
@@ -211,21 +225,22 @@ class ExampleShopIT {
   void aCartThatIsChangedBackCanBePaid() {
     URI checkout = shop.resolve("/checkout?cart=" + UUID.randomUUID());
     int availableBefore = grinders().getInt("available");
-    URI firstPaymentPage = locationOf(post(checkout, "hand-grinder=1"));
-    locationOf(post(checkout, "hand-grinder=3"));
+    URI firstPaymentPage = locationOf(post(checkout, CUSTOMER + "hand-grinder=1"));
+    locationOf(post(checkout, CUSTOMER + "hand-grinder=3"));
 
-    URI lastPaymentPage = locationOf(post(checkout, "hand-grinder=1"));
+    URI lastPaymentPage = locationOf(post(checkout, CUSTOMER + "hand-grinder=1"));
 
     assertThat(lastPaymentPage).isNotEqualTo(firstPaymentPage);
     assertThat(page(lastPaymentPage)).contains("89.00 EUR", "Choose how this payment ends.");
-    assertThat(locationOf(post(checkout, "hand-grinder=1"))).isEqualTo(lastPaymentPage);
+    assertThat(locationOf(post(checkout, CUSTOMER + "hand-grinder=1"))).isEqualTo(lastPaymentPage);
     assertThat(grinders().getInt("available")).isEqualTo(availableBefore - 1);
   }
 
   @Test
   void aPaymentThatBeganBeforeARestartOfTheShopIsShipped() {
     URI paymentPage =
-        locationOf(post(shop.resolve("/checkout?cart=" + UUID.randomUUID()), "hand-grinder=1"));
+        locationOf(
+            post(shop.resolve("/checkout?cart=" + UUID.randomUUID()), CUSTOMER + "hand-grinder=1"));
 
     sandbox.close();
     start();
@@ -256,11 +271,14 @@ class ExampleShopIT {
   }
 
   @Test
-  void anEmptyCartOrASoldOutProductGetsAClearError() {
+  void anEmptyCartAMissingAddressOrASoldOutProductGetsAClearError() {
     URI checkout = shop.resolve("/checkout?cart=" + UUID.randomUUID());
 
-    assertThat(post(checkout, "hand-grinder=0").assertStatus(400).text()).contains("empty");
-    assertThat(post(checkout, "hand-grinder=999999").assertStatus(409).text())
+    assertThat(post(checkout, CUSTOMER + "hand-grinder=0").assertStatus(400).text())
+        .contains("empty");
+    assertThat(post(checkout, "name=Bob&hand-grinder=1").assertStatus(400).text())
+        .contains("e-mail address");
+    assertThat(post(checkout, CUSTOMER + "hand-grinder=999999").assertStatus(409).text())
         .contains("hand-grinder");
   }
 }

@@ -117,7 +117,7 @@ class GrowthIT {
         ServerSetup.postgres("growth", TestArchive.writeWithJobs(), database)
             .withProviders(bed.providerUrl())
             .with("justonce.endpoints.allowed-networks", "127.0.0.1")
-            .with("justonce.order.searchable-metadata", "customer");
+            .with("justonce.order.searchable-metadata", "customer,email,name,company");
     app = new Site(bed.start(setup), rows);
     orderGenerator = new OrderHistoryGenerator(database, YOUNG_ORDERS / YOUNG_AGE_DAYS);
     app.server().stop();
@@ -148,14 +148,19 @@ class GrowthIT {
             .formatted(PostgresDatabase.USER));
   }
 
-  /** Also fills the metadata index, because the server does not index orders inserted by SQL. */
+  /**
+   * Also fills the metadata index, because the server does not index orders inserted by SQL. All
+   * orders with a customer are also indexed under one e-mail address.
+   */
   private void growTo(int orders) {
     orderGenerator.growLinkedTo(orders);
     rows.run(
         """
         INSERT INTO order_metadata_index
-        SELECT id, 'customer', left(encode(sha256(convert_to(metadata::json ->> 'customer', 'UTF8')), 'hex'), 32)
-        FROM customer_order WHERE metadata LIKE '%customer%' ON CONFLICT DO NOTHING""");
+        SELECT id, key, left(encode(sha256(convert_to(value, 'UTF8')), 'hex'), 32), created_at
+        FROM customer_order, LATERAL (VALUES ('customer', metadata::json ->> 'customer'),
+          ('email', 'regular@example.org')) AS entries (key, value)
+        WHERE metadata LIKE '%customer%' ON CONFLICT DO NOTHING""");
     rows.run("VACUUM ANALYZE order_metadata_index");
   }
 

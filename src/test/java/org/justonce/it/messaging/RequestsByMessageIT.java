@@ -139,6 +139,7 @@ class RequestsByMessageIT implements UnreadRepliesContract {
     assertThat(partner.request(MOVEMENTS, "m-" + id, movement).status()).isEqualTo(201);
     assertThat(partner.request(ORDERS, "1-" + id, largeOrder).summary())
         .isEqualTo("409 insufficient-inventory");
+    assertThat(partner.request(ORDERS, "1-" + id, largeOrder).toString()).contains("shortages");
     assertThat(partner.request(ORDERS, "2-" + id, largeOrder).status()).isEqualTo(201);
     assertThat(partner.request(MOVEMENTS, "n-" + id, movement).status()).isEqualTo(200);
     JsonObject stock = app.acme().get(product).send().json();

@@ -65,7 +65,8 @@ class OrdersIT {
     assertThat(order.getInt("totalMinor")).isEqualTo(300);
     assertThat(order.get("payment")).isEqualTo(JsonValue.NULL);
     assertThat(order.getJsonArray("lines").toString())
-        .isEqualTo("[{\"sku\":\"sku-050\",\"quantity\":3,\"unitPriceMinor\":100}]");
+        .isEqualTo(
+            "[{\"sku\":\"sku-050\",\"name\":\"sku-050\",\"quantity\":3,\"unitPriceMinor\":100,\"returnedQuantity\":0}]");
     assertThat(Instant.parse(order.getString("expiresAt")))
         .isAfter(Instant.parse(order.getString("createdAt")));
 

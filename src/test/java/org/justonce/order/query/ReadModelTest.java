@@ -100,7 +100,7 @@ class ReadModelTest {
     database.rollBack(
         entities -> {
           Database sql = insertAndUpdate(entities, "customer_order SET " + columns);
-          OrderView order = OrderView.of(entities.find(Order.class, "order"), List.of());
+          OrderView order = OrderView.of(entities.find(Order.class, "order"), List.of(), List.of());
           return assertThat(new ListQuery(OrderList.SELECT).rows(sql, OrderList::row, 9))
               .containsExactly(
                   new OrderList.Row(

@@ -33,7 +33,8 @@ class ReceiptListsTest extends ReceiptFixture {
 
   private List<String> ordersWith(String providerRef, boolean onlyOwed) {
     OrderFilter filter =
-        new OrderFilter(TenantScope.ALL, null, null, providerRef, null, null, false, onlyOwed);
+        new OrderFilter(
+            TenantScope.ALL, null, null, providerRef, null, null, false, onlyOwed, Map.of());
     return services.queries.list(filter, null, 9).stream().map(OrderView::id).toList();
   }
 
