@@ -15,7 +15,7 @@ final class CsvFile implements RawTable.Source {
   /** The comma is last: in a file with one column it can be a decimal mark. */
   private static final List<Character> SEPARATORS = List.of('\t', '|', ';', ',');
 
-  private static final String SEPARATOR_HINT = "sep=";
+  static final String SEPARATOR_HINT = "sep=";
 
   private final Path file;
   private final TextEncoding encoding;
@@ -81,7 +81,8 @@ final class CsvFile implements RawTable.Source {
       @Override
       public Rows open() throws IOException {
         Reader reader = encoding.open(file);
-        CsvRows rows = new CsvRows(reader, separator);
+        // Excel does not show the separator hint as a row.
+        CsvRows rows = new CsvRows(reader, separator, hasSeparatorHint ? 0 : 1);
         if (hasSeparatorHint) {
           rows.next();
         }

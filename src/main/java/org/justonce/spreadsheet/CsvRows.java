@@ -13,7 +13,7 @@ import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
 import org.justonce.spreadsheet.TableProblem.Code;
 
-/** The rows of a CSV file, each numbered by the line on which it begins. */
+/** The rows of a CSV file, numbered as in a spreadsheet, where a row can have several lines. */
 final class CsvRows implements RawTable.Rows {
 
   private static final char REPLACEMENT_CHARACTER = '\uFFFD';
@@ -21,8 +21,10 @@ final class CsvRows implements RawTable.Rows {
   private final RowLimitingReader input;
   private final CSVParser parser;
   private final Iterator<CSVRecord> records;
+  private int nextNumber;
 
-  CsvRows(Reader reader, char separator) throws IOException {
+  CsvRows(Reader reader, char separator, int firstNumber) throws IOException {
+    nextNumber = firstNumber;
     input = new RowLimitingReader(reader);
     parser =
         CSVFormat.DEFAULT
@@ -37,48 +39,48 @@ final class CsvRows implements RawTable.Rows {
 
   @Override
   public RawRow next() throws IOException {
-    int line = Math.toIntExact(parser.getCurrentLineNumber()) + 1;
+    int number = nextNumber++;
     input.beginRow();
     try {
-      return records.hasNext() ? row(line, records.next()) : null;
+      return records.hasNext() ? row(number, records.next()) : null;
     } catch (UncheckedIOException e) {
       if (e.getCause() instanceof CSVException) {
-        throw input.hasEnded ? unclosedQuote(line) : textAfterClosingQuote();
+        throw input.hasEnded ? unclosedQuote(number) : textAfterClosingQuote(number);
       }
       throw e.getCause();
     } catch (RowTooLongException e) {
-      throw unclosedQuote(line);
+      throw unclosedQuote(number);
     }
   }
 
-  private static RawRow row(int line, CSVRecord row) {
+  private static RawRow row(int number, CSVRecord row) {
     if (row.size() > Limits.MAX_COLUMNS) {
-      throw Limits.tooManyColumns(line);
+      throw Limits.tooManyColumns(number);
     }
     List<RawCell> cells = new ArrayList<>(row.size());
     for (String cell : row) {
       if (cell.length() > Limits.MAX_CELL_LENGTH) {
-        throw Limits.cellTooLong(line);
+        throw Limits.cellTooLong(number);
       }
       if (cell.indexOf(REPLACEMENT_CHARACTER) >= 0) {
-        throw TextEncoding.decodingError(line);
+        throw TextEncoding.decodingError(number);
       }
       cells.add(CsvText.parse(cell.replace("\r\n", "\n")));
     }
-    return new RawRow(line, cells);
+    return new RawRow(number, cells);
   }
 
-  private static TableException unclosedQuote(int line) {
+  private static TableException unclosedQuote(int number) {
     return new TableException(
         Code.QUOTES,
-        line,
+        number,
         "A quote opens here, and no quote closes the text. Add it, or delete the opening one.");
   }
 
-  private TableException textAfterClosingQuote() {
+  private static TableException textAfterClosingQuote(int number) {
     return new TableException(
         Code.QUOTES,
-        Math.toIntExact(parser.getCurrentLineNumber()),
+        number,
         "Text goes on behind a closing quote. A quote within a text is written twice.");
   }
 

@@ -18,7 +18,7 @@ public final class Row {
     this.keysMergedFromAbove = keysMergedFromAbove;
   }
 
-  /** The one-based line of the CSV file or row of the sheet. */
+  /** The one-based number of the row, as a spreadsheet shows it. */
   public int number() {
     return number;
   }

@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 /**
  * An error or warning about a file, row or cell.
  *
- * @param row the one-based line of the CSV file or row of the sheet; 0 if no single row is affected
+ * @param row the one-based row, as a spreadsheet shows it; 0 if no single row is affected
  * @param column the title of the column in the file; empty if no single column is affected
  * @param detail tells the user what is wrong and how to correct it
  */

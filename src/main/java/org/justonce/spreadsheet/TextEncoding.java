@@ -12,6 +12,7 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.justonce.spreadsheet.TableProblem.Code;
@@ -109,7 +110,9 @@ record TextEncoding(Charset charset, int bomLength) {
       }
     }
     if (best == null || (WESTERN_CHARSETS.contains(best) && isMisdetected(file, best))) {
-      throw decodingError(detector.firstNonAsciiLine());
+      String start = new String(readPrefix(file), UTF_8).toLowerCase(Locale.ROOT);
+      int hintLines = start.startsWith(CsvFile.SEPARATOR_HINT) ? 1 : 0;
+      throw decodingError(detector.firstNonAsciiRow() - hintLines);
     }
     return best;
   }
@@ -130,10 +133,10 @@ record TextEncoding(Charset charset, int bomLength) {
         : Optional.empty();
   }
 
-  static TableException decodingError(int line) {
+  static TableException decodingError(int row) {
     return new TableException(
         Code.LETTERS,
-        line,
+        row,
         "A letter cannot be read here. Open the file where it was made, and save it as .xlsx or as"
             + " \"CSV UTF-8\"; or say which encoding it has.");
   }

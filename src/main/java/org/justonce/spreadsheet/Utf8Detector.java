@@ -6,17 +6,15 @@ final class Utf8Detector {
   private int pendingBytes;
   private long validSequences;
   private long invalidSequences;
-  private int line = 1;
-  private int firstNonAsciiLine;
+  private int row = 1;
+  private int firstNonAsciiRow;
   private int previousByte;
+  private boolean isQuoted;
+  private boolean canOpenQuote = true;
 
   void add(int nextByte) {
-    if (nextByte == '\r' || (nextByte == '\n' && previousByte != '\r')) {
-      line++;
-    }
-    previousByte = nextByte;
-    if (nextByte >= 0x80 && firstNonAsciiLine == 0) {
-      firstNonAsciiLine = line;
+    if (firstNonAsciiRow == 0) {
+      countRows(nextByte);
     }
     boolean isContinuation = (nextByte & 0xC0) == 0x80;
     if (pendingBytes > 0 && isContinuation) {
@@ -33,13 +31,27 @@ final class Utf8Detector {
     }
   }
 
-  /** Tolerates a minority of invalid sequences, which the reader later reports with their line. */
+  /** The separator is not known yet, so a quote may open a field after any of the usual ones. */
+  private void countRows(int nextByte) {
+    if (nextByte >= 0x80) {
+      firstNonAsciiRow = row;
+    } else if (nextByte == '"' && (isQuoted || canOpenQuote)) {
+      isQuoted = !isQuoted;
+      canOpenQuote = true;
+    } else if (!isQuoted && nextByte != ' ') {
+      row += nextByte == '\r' || (nextByte == '\n' && previousByte != '\r') ? 1 : 0;
+      canOpenQuote = ",;|\t\r\n".indexOf(nextByte) >= 0;
+    }
+    previousByte = nextByte;
+  }
+
+  /** Tolerates a minority of invalid sequences, which the reader later reports with their row. */
   boolean isUtf8() {
     return invalidSequences + (pendingBytes > 0 ? 1 : 0) == 0 || validSequences > invalidSequences;
   }
 
   /** Returns 0 if the whole text is ASCII. */
-  int firstNonAsciiLine() {
-    return firstNonAsciiLine;
+  int firstNonAsciiRow() {
+    return firstNonAsciiRow;
   }
 }

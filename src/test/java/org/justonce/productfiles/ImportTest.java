@@ -254,6 +254,15 @@ class ImportTest {
   }
 
   @Test
+  void problemsAndWarningsNameTheRowsThatASpreadsheetShows() throws IOException {
+    String csv = "sku,name,price,note / @,Tea,21,\"a / b / c\" /  / ,Mugs,, / @,Tea,22,";
+    JsonObject report = upload(csv, null).json();
+
+    assertThat(report.getValue("/warnings/0").toString()).contains("\"row\":4,", "skipped");
+    assertThat(report.getValue("/problems/0").toString()).contains("\"row\":5,", "Row 2 is");
+  }
+
+  @Test
   void aRowWithoutNameAndHandleRenamesNoProduct() throws IOException {
     String csv = "URL,Title,SKU,Price (EUR) / cup,Cup,@-a,1 / ,,@,21 / ,,@-b,2";
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests reading CSV. A result is "line sku|price|name", or "line PROBLEM_CODE column". */
+/** Tests reading CSV. A result is "row sku|price|name", or "row PROBLEM_CODE column". */
 class CsvReadingTest {
 
   @TempDir Path folder;
@@ -38,15 +38,25 @@ class CsvReadingTest {
         file("semicolons", "sku;price\nA;1,5\n", "2 A|1,5|"),
         file("tabs", "sku\tprice\nA\t1,5\n", "2 A|1,5|"),
         file("bars", "sku|price\nA|1\n", "2 A|1|"),
-        file("declared separator", "sep=;\r\nsku;price\r\nA;1\r\n", "3 A|1|"),
-        file("unusual declared separator", "sep=^\nsku^price\nA^1\n", "3 A|1|"),
+        file("declared separator", "sep=;\r\nsku;price\r\nA;1\r\n", "2 A|1|"),
+        file("unusual declared separator", "sep=^\nsku^price\nA^1\n", "2 A|1|"),
         file("old Mac line ends", "sku,price\rA,1\rB,2\r", "2 A|1|", "3 B|2|"),
         file("two kinds of line ends", "sku,price\r\nA,1\nB,2", "2 A|1|", "3 B|2|"),
         file(
             "line break in quotes",
             "sku,price,name\nA,1,\"x\r\ny\"\nB,2,\n",
             "2 A|1|x\ny",
-            "4 B|2|"),
+            "3 B|2|"),
+        file(
+            "line breaks above and in the header",
+            "\"May\nlist\"\n\nsku,price,\"a\nb\"\nA,1,\n",
+            "4 A|1|"),
+        file(
+            "problems below line breaks",
+            "sku,price,note\nA,1,\"x\n\ny\"\n\nB,1,5,\nC,\"2\n",
+            "2 A|1|",
+            "4 CELL_COUNT",
+            "5 QUOTES"),
         file("doubled quotes", "sku,price,name\nA,1,\"5\"\" pipe\"\n", "2 A|1|5\" pipe"),
         file("quote within a text", "sku,price,name\nA,1,5\" pipe\n", "2 A|1|5\" pipe"),
         file("quotes behind blanks", "sku, price\n\"A\", \"1,5\" \n", "2 A|1,5|"),
@@ -75,7 +85,7 @@ class CsvReadingTest {
         file(
             "a forgotten quote that the next one closes",
             "sku,price,name\nA,1,\"x\nB,2,\"y\"\n",
-            "3 QUOTES"),
+            "2 QUOTES"),
         file("missing column", "sku,name\nA,x\n", "1 MISSING_COLUMN"),
         file("two names of a column", "Article number,price,sku\nB,1,A\n", "2 A|1|"),
         file("double column", "sku,price,SKU\nA,1,B\n", "1 DOUBLE_COLUMN SKU"),
@@ -153,6 +163,16 @@ class CsvReadingTest {
     String text = "sku,price,name\nA,1,x\nB,1," + name + "\n";
     assertThat(ReadResult.of(text.getBytes(Charset.forName(encoding))).rowsAndProblems)
         .containsExactly("3 LETTERS");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "sep=;\r\n"})
+  void anUndetectableEncodingIsReportedInTheRowThatASpreadsheetShows(String hint) {
+    String text =
+        hint
+            + "sku;price;name\r\nA;1;5\" pipe\r\nB;1; \"a \"\"b\"\"\r\nc\"\r\nC;1;\"d\nżółty łańcuch\"";
+    assertThat(ReadResult.of(text.getBytes(Charset.forName("windows-1250"))).rowsAndProblems)
+        .containsExactly("4 LETTERS");
   }
 
   @Test
