@@ -26,93 +26,11 @@ final class ProductColumns {
   /** All columns, with the titles that people, shop systems and accounting programs give them. */
   static final List<Column> ALL =
       List.of(
-          Column.required(
-                  SKU,
-                  "sku",
-                  "article number",
-                  "item number",
-                  "product number",
-                  "Artikelnummer",
-                  "Artikel-Nr.",
-                  "Art.-Nr.",
-                  "Artikelnr",
-                  "référence",
-                  "código",
-                  "codigo",
-                  "kód",
-                  "kod",
-                  "indeks",
-                  "cikkszám",
-                  "ürün kodu",
-                  "stok kodu",
-                  "артикул",
-                  "código do produto",
-                  "codice articolo",
-                  "artikelcode",
-                  "商品コード",
-                  "referencia",
-                  "codice",
-                  "商品番号",
-                  "品番",
-                  "reference",
-                  "internal reference",
-                  "default_code",
-                  "variant sku")
-              .withFallbackNames("product id"),
-          Column.optional(
-                  NAME,
-                  "name",
-                  "product name",
-                  "title",
-                  "Bezeichnung",
-                  "nazwa",
-                  "název",
-                  "názov",
-                  "megnevezés",
-                  "ürün adı",
-                  "название",
-                  "наименование",
-                  "品名",
-                  "Artikelbezeichnung",
-                  "Produktname",
-                  "désignation",
-                  "nom",
-                  "nombre",
-                  "nome",
-                  "商品名")
-              .withFallbackNames(
-                  "product",
-                  "description",
-                  "descripción",
-                  "descrição",
-                  "descrizione",
-                  "omschrijving",
-                  "Produkt")
+          Column.required(SKU, ImportWords.list(SKU)).withFallbackNames("product id"),
+          Column.optional(NAME, ImportWords.list(NAME))
+              .withFallbackNames(ImportWords.list("name.fallback"))
               .withQualifiers(language -> true),
-          Column.optional(
-                  PRICE,
-                  "price",
-                  "Preis",
-                  "Einzelpreis",
-                  "Verkaufspreis",
-                  "VK",
-                  "VK-Preis",
-                  "preço",
-                  "preco",
-                  "cena",
-                  "ár",
-                  "eladási ár",
-                  "fiyat",
-                  "цена",
-                  "prix",
-                  "precio",
-                  "prezzo",
-                  "prijs",
-                  "価格",
-                  "単価",
-                  "regular price",
-                  "variant price",
-                  "sales price")
+          Column.optional(PRICE, ImportWords.list(PRICE))
               .withFallbackNames("unit price", "list_price")
               .withQualifiers(PriceTitle::isKnownQualifier)
               .withSuffixAllowed()
@@ -125,56 +43,8 @@ final class ProductColumns {
                   "Preis (Cent)",
                   "Preis in Cent")
               .asNumeric(),
-          Column.optional(
-                  CURRENCY,
-                  "currency",
-                  "Währung",
-                  "devise",
-                  "monnaie",
-                  "moeda",
-                  "waluta",
-                  "měna",
-                  "mena",
-                  "pénznem",
-                  "para birimi",
-                  "валюта",
-                  "moneda",
-                  "valuta",
-                  "通貨",
-                  "currency code",
-                  "curr.",
-                  "ccy")
-              .withQualifiers(any -> true),
-          Column.optional(
-                  STOCK,
-                  "stock",
-                  "in stock",
-                  "quantity",
-                  "Bestand",
-                  "Lagerbestand",
-                  "existencias",
-                  "estoque",
-                  "giacenza",
-                  "scorta",
-                  "stan",
-                  "ilość",
-                  "sklad",
-                  "skladem",
-                  "készlet",
-                  "stok",
-                  "остаток",
-                  "количество",
-                  "Menge",
-                  "quantité",
-                  "cantidad",
-                  "quantità",
-                  "voorraad",
-                  "在庫",
-                  "在庫数",
-                  "qty",
-                  "stock quantity",
-                  "inventory quantity",
-                  "variant inventory qty")
+          Column.optional(CURRENCY, ImportWords.list(CURRENCY)).withQualifiers(any -> true),
+          Column.optional(STOCK, ImportWords.list(STOCK))
               .withQualifiers(NumberReader::isQuantityUnit)
               .asNumeric(),
           Column.optional(
@@ -187,6 +57,10 @@ final class ProductColumns {
           Column.optional(TRACK_STOCK, TRACK_STOCK).withQualifiers(any -> true));
 
   private ProductColumns() {}
+
+  static Column get(String key) {
+    return ALL.stream().filter(column -> column.key().equals(key)).findFirst().orElseThrow();
+  }
 
   /** The counterpart in the mutually exclusive pairs price/priceMinor and stock/onHand. */
   static Optional<String> alternative(String key) {

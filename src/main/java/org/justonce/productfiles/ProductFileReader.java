@@ -41,10 +41,19 @@ class ProductFileReader {
       NumberReader numbers = new NumberReader();
       ImportOptions options = file.options();
       FirstPass firstPass = new FirstPass(numbers, new AtomicBoolean());
-      TableSummary table =
-          TableReader.read(file.path(), options.table(), ProductColumns.ALL, firstPass);
+      List<Column> columns = ProductColumns.ALL;
+      TableSummary table = TableReader.read(file.path(), options.table(), columns, firstPass);
+      if (!table.columns().containsKey(ProductColumns.SKU)) {
+        columns = ExtraTitles.COLUMNS;
+        table = TableReader.read(file.path(), options.table(), columns, firstPass);
+      }
+      TableChoices choices = ExtraTitles.complete(options.table(), table);
+      if (!choices.equals(options.table())) {
+        table = TableReader.read(file.path(), choices, columns, firstPass);
+      }
       report.setTable(table);
-      checkColumns(table, options.table(), report);
+      rejectDoubleColumns(table);
+      ExtraTitles.warnOfCandidates(options.table(), table, report);
       String stockTitle = table.columns().getOrDefault(ProductColumns.STOCK, "");
       if (Column.normalize(stockTitle).equals("instock")
           && table.rows() > 0
@@ -78,7 +87,7 @@ class ProductFileReader {
               options,
               report,
               lines -> store.stage(importId, lines));
-      TableReader.read(file.path(), options.table(), ProductColumns.ALL, stager);
+      TableReader.read(file.path(), choices, columns, stager);
       stager.flush();
       stagedRows.findDuplicateSkus(importId).forEach(report::addProblem);
       if (report.createsProducts() && !options.allowsSimilarSkus()) {
@@ -90,42 +99,23 @@ class ProductFileReader {
     return report;
   }
 
-  /** Rejects duplicate price or stock columns, and warns if one may have been overlooked. */
-  private static void checkColumns(TableSummary table, TableChoices choices, ImportReport report) {
-    for (Column column : ProductColumns.ALL) {
-      String key = column.key();
-      if (key.equals(ProductColumns.PRICE) || key.equals(ProductColumns.STOCK)) {
-        String alternativeKey = ProductColumns.alternative(key).orElseThrow();
-        String mainTitle = table.columns().get(key);
-        String alternativeTitle = table.columns().get(alternativeKey);
-        if (mainTitle != null && alternativeTitle != null) {
-          throw new TableException(
-              new TableProblem(
-                  TableProblem.Code.DOUBLE_COLUMN,
-                  table.headerRow(),
-                  alternativeTitle,
-                  "Both %s and %s give the %s. Map one of them (%3$sColumn=… or %sColumn=…)."
-                      .formatted(
-                          TableProblem.quoted(mainTitle),
-                          TableProblem.quoted(alternativeTitle),
-                          key,
-                          alternativeKey)));
-        }
-        if (mainTitle == null
-            && alternativeTitle == null
-            && table.rows() > 0
-            && !choices.titles().containsKey(key)) {
-          table.unknownColumns().stream()
-              .filter(column::isMentionedIn)
-              .forEach(
-                  title ->
-                      report.warn(
-                          table.headerRow(),
-                          title,
-                          "ignored-column",
-                          "No %s is read. If this column has it, map it (%1$sColumn=…)."
-                              .formatted(key)));
-        }
+  private static void rejectDoubleColumns(TableSummary table) {
+    for (String key : List.of(ProductColumns.PRICE, ProductColumns.STOCK)) {
+      String alternativeKey = ProductColumns.alternative(key).orElseThrow();
+      String mainTitle = table.columns().get(key);
+      String alternativeTitle = table.columns().get(alternativeKey);
+      if (mainTitle != null && alternativeTitle != null) {
+        throw new TableException(
+            new TableProblem(
+                TableProblem.Code.DOUBLE_COLUMN,
+                table.headerRow(),
+                alternativeTitle,
+                "Both %s and %s give the %s. Map one of them (%3$sColumn=… or %sColumn=…)."
+                    .formatted(
+                        TableProblem.quoted(mainTitle),
+                        TableProblem.quoted(alternativeTitle),
+                        key,
+                        alternativeKey)));
       }
     }
   }

@@ -26,8 +26,8 @@ final class ProductRowParser {
 
   private static final Pattern WHITESPACE = Pattern.compile("[\\s\\p{Cc}]+");
 
-  private static final Set<String> YES = Set.of("yes", "true", "1", "x", "ja", "oui", "si", "sí");
-  private static final Set<String> NO = Set.of("no", "false", "0", "nein", "non", "nee");
+  static final Set<String> YES = Set.of(ImportWords.list("yes"));
+  static final Set<String> NO = Set.of(ImportWords.list("no"));
 
   private static final Set<String> CURRENCIES =
       Currency.getAvailableCurrencies().stream()

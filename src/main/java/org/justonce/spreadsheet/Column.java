@@ -129,6 +129,11 @@ public record Column(
     return names.contains(normalize(text)) || fallbackNames.contains(normalize(text));
   }
 
+  /** Whether the title is one of {@link #names()}, with accepted qualifiers only. */
+  public boolean hasTitle(String title) {
+    return match(title) == TitleMatch.NAME;
+  }
+
   /** Whether one word of the title is a name of this column. */
   public boolean isMentionedIn(String title) {
     return WORD_SEPARATOR.splitAsStream(title).anyMatch(this::isName);

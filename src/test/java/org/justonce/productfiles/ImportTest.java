@@ -16,6 +16,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.application.TenantScope;
 import org.justonce.catalogue.MoveStock;
@@ -260,6 +261,110 @@ class ImportTest {
 
     assertThat(report.getValue("/warnings/0").toString()).contains("\"row\":4,", "skipped");
     assertThat(report.getValue("/problems/0").toString()).contains("\"row\":5,", "Row 2 is");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Y,N", "y,n", "J,N", "Kyllä,Ei", "Igen,Nem", "Ναι,Όχι", "Da,Nu", "Ja,Nej"})
+  void yesAndNoMayBeAbbreviatedOrTranslated(String yes, String no) throws IOException {
+    applyImport(upload("sku,withdrawn,track stock / @," + yes + "," + no, null));
+
+    assertThat(products.find(sku).orElseThrow().json().toString())
+        .contains("\"withdrawn\":true", "\"trackStock\":false");
+  }
+
+  /** Each language, with its titles of the SKU, name, price and stock. */
+  static Stream<String> languages() {
+    return """
+        Czech: Kód;Název;Cena;Skladem
+        Danish: Varenummer;Navn;Pris inkl. moms;Lagerbeholdning
+        Dutch: Artikelnummer;Naam;Prijs (incl. btw);Voorraad
+        English: Item number;Product name;Price;Quantity
+        Finnish: Tuotenumero;Nimi;Hinta (€);Varastosaldo
+        French: Référence;Nom du produit;Prix;Quantité
+        German: Artikelnummer;Bezeichnung;Preis;Bestand
+        Greek: ΚΩΔΙΚΟΣ;Όνομα;Τιμή;Απόθεμα
+        Hungarian: Cikkszám;Név;Bruttó ár;Készlet
+        Italian: Codice;Nome;Prezzo;Giacenza
+        Japanese: 商品コード;商品名;価格;在庫数
+        Norwegian: Artikkelnummer;Varenavn;Pris;Antall
+        Polish: Indeks;Nazwa;Cena;Ilość
+        Portuguese: Código;Nome;Preço;Estoque
+        Romanian: Cod produs;Denumire;Preț;Stoc
+        Russian: Артикул;Название;Цена;Остаток
+        Slovak: Kód;Názov;Cena;Sklad
+        Spanish: Referencia;Nombre;Precio;Existencias
+        Swedish: Artikelnummer;Namn;Ordinarie pris;Lagersaldo
+        Turkish: Stok kodu;Ürün adı;Fiyat;Stok
+        """
+        .lines();
+  }
+
+  @ParameterizedTest
+  @MethodSource("languages")
+  void theTitlesOfEachLanguageAreRead(String language) throws IOException {
+    String csv = language.replaceFirst(".*: ", "") + " / @;Tea, green, loose, organic;21,50;7";
+
+    assertThat(applyImport(upload(csv, null))).isEqualTo("2150 7");
+    assertThat(productNames("")).containsExactly("Tea, green, loose, organic");
+  }
+
+  @Test
+  void theManualListsExactlyTheTestedLanguages() throws IOException {
+    String manual = Files.readString(Path.of("src/docs/reference/import.md")).replace('\n', ' ');
+
+    assertThat(manual.replaceFirst(".*in these languages: (.*?)\\..*", "$1").split(", | and "))
+        .containsExactlyElementsOf(languages().map(line -> line.replaceFirst(":.*", "")).toList());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          SKU,Item Name,Description / @,Cup,Holds tea | |
+          SKU,Item Name,Description / @,Cup,Holds tea | handleColumn=Item Name |
+          SKU,Description,product_title / @,Holds tea,Cup | |
+          SKU,Omschrijving,Naam / @,Holds tea,Cup | |
+          SKU,Descripción,Nombre del producto / @,Holds tea,Cup | |
+          SKU,Naam,Productnaam / @,Acme,Cup | | Naam
+          SKU,Name,Item name / @,Cup,CUP-1 | | Item name
+          SKU,Name (long),Description / @,Cup,Holds tea | | Description
+          SKU,Name,Product / @,Cup,Kitchen | | Product
+          SKU,Description,Display name / @,Cup,Big cup | | Display name
+          SKU,Description,Item Name / @,Cup,CUP-1 | nameColumn=Description |
+          """)
+  void theBestNameColumnIsReadAndOtherCandidatesAreNamed(String csv, String option, String other)
+      throws IOException {
+    ProductImport preview = upload(csv, option);
+    applyImport(preview);
+
+    assertThat(productNames("")).containsExactly("Cup");
+    assertThat(warnedColumns(preview)).isEqualTo(Stream.ofNullable(other).toList());
+  }
+
+  private static List<String> warnedColumns(ProductImport preview) {
+    return preview.json().getJsonArray("warnings").stream()
+        .map(warning -> warning.asJsonObject().getString("column"))
+        .toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          sku,Price,Pris / @,21,230 | ignored-column 2100 50
+          sku,Prijs,Prijs incl. btw / @,21,25 | ignored-column 2100 50
+          sku,Pris,Salgspris,stock / @,9,21,7 | ignored-column ignored-column 2000 7
+          sku,Pris ekskl. moms,stock / @,9,7 | ignored-column 2000 7
+          sku,on hand,Antal / @,7,12 | ignored-column 2000 7
+          Product ID,Varenummer,Price / @,17,21 | ignored-column 2100 50
+          Varenummer,Pris / sku,price / @,21 | text-above-header 2100 50
+          sku,Prijs,Price / @,9,21 | double-column 2000 50
+          """)
+  void anExtraTitleNeitherDisplacesAColumnNorRejectsAFile(String csv, String outcome)
+      throws IOException {
+    assertThat(applyImport(upload(csv, null))).isEqualTo(outcome);
   }
 
   @Test
