@@ -5,11 +5,11 @@ import static org.justonce.productfiles.ProductColumns.PRICE;
 import static org.justonce.productfiles.ProductColumns.SKU;
 import static org.justonce.productfiles.ProductColumns.STOCK;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.justonce.spreadsheet.Column;
 import org.justonce.spreadsheet.NumberReader;
 import org.justonce.spreadsheet.TableChoices;
@@ -21,18 +21,11 @@ import org.justonce.spreadsheet.TableSummary;
  * with its titles, so a file with both "Price" and "Pris" is not rejected as ambiguous.
  */
 final class ExtraTitles {
-  private static final List<String> TAX_INCLUDED = List.of(ImportWords.list("taxIncluded"));
-
   private static final List<Column> EXTRA =
       List.of(
           extra(SKU),
           extra(NAME).withQualifiers(language -> language.matches("(?i)[a-z]{2}([-_][a-z]{2})?")),
-          extra(PRICE)
-              .withSuffixAllowed()
-              .withQualifiers(
-                  text ->
-                      PriceTitle.isKnownQualifier(text)
-                          || TAX_INCLUDED.contains(Column.normalize(text))),
+          extra(PRICE).withSuffixAllowed().withQualifiers(ExtraTitles::isPriceQualifier),
           extra(STOCK).withQualifiers(NumberReader::isQuantityUnit));
 
   /** The columns with which to search again if no row has a title of the SKU. */
@@ -51,22 +44,24 @@ final class ExtraTitles {
     return Column.optional(key, ImportWords.list(key + ".extra"));
   }
 
+  private static boolean isPriceQualifier(String text) {
+    return PriceTitle.isKnownQualifier(text)
+        || List.of(ImportWords.list("taxIncluded")).contains(Column.normalize(text));
+  }
+
   /** Adds a choice for each field that only an extra title gives. */
   static TableChoices complete(TableChoices choices, TableSummary table) {
     Map<String, String> titles = new HashMap<>(choices.titles());
     // The user may have mapped the handle to the column of the name.
-    List<String> labels =
-        Stream.concat(
-                table.unknownColumns().stream(),
-                Stream.ofNullable(table.labels().get(ProductColumns.HANDLE)))
-            .toList();
+    List<String> labels = new ArrayList<>(table.unknownColumns());
+    labels.add(table.labels().getOrDefault(ProductColumns.HANDLE, ""));
     for (Column extra : EXTRA) {
       Column main = ProductColumns.get(extra.key());
       String current = mappedTitle(table, extra.key());
       boolean isName = extra.key().equals(NAME);
       List<String> matches = labels.stream().filter(extra::hasTitle).toList();
       if ((current.isEmpty() || (isName && !main.hasTitle(current)))
-          && labels.stream().noneMatch(main::hasTitle)
+          && labels.stream().noneMatch(label -> main.hasTitle(label.replaceFirst("@.*", "")))
           && (isName || matches.size() == 1)) {
         // The longer title is the more specific one, as "Productnaam" is beside "Naam".
         matches.stream()
@@ -89,21 +84,15 @@ final class ExtraTitles {
               && !(key.equals(NAME) && current.contains("("));
       boolean isDoubtful =
           current.isEmpty() ? main.numeric() : table.columns().containsKey(key) && !isCertain;
-      String state =
-          current.isEmpty()
-              ? "No %s is read.".formatted(key)
-              : "The %s is read from %s.".formatted(key, TableProblem.quoted(current));
+      String source = current.isEmpty() ? "no column" : TableProblem.quoted(current);
+      String detail = ImportWords.text("warning.candidate").formatted(key, source);
       for (String label : table.unknownColumns()) {
         boolean isCandidate =
             extra.hasTitle(label)
                 || (key.equals(NAME) && label.matches("(?i)produ[ck]t"))
                 || (isDoubtful && (main.isMentionedIn(label) || extra.isMentionedIn(label)));
         if (isCandidate && table.rows() > 0 && !choices.titles().containsKey(key)) {
-          report.warn(
-              table.headerRow(),
-              label,
-              "ignored-column",
-              "%s If this column has it, map it (%sColumn=…).".formatted(state, key));
+          report.warn(table.headerRow(), label, "ignored-column", detail);
         }
       }
     }

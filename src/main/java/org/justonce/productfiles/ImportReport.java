@@ -7,10 +7,12 @@ import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.justonce.catalogue.Product;
 import org.justonce.catalogue.ProductChange;
 import org.justonce.catalogue.StockLevel;
@@ -26,6 +28,7 @@ final class ImportReport {
   private final JsonArrayBuilder changes = JSON.createArrayBuilder();
   private final JsonArrayBuilder warnings = JSON.createArrayBuilder();
   private final Map<String, Integer> warningCounts = new HashMap<>();
+  private final Set<String> ignoredColumns = new LinkedHashSet<>();
   private int problemCount;
   private int createdCount;
   private int changedCount;
@@ -34,6 +37,11 @@ final class ImportReport {
 
   void setTable(TableSummary summary) {
     table = summary;
+    ignoredColumns.addAll(summary.unknownColumns());
+  }
+
+  void markAsRead(String columnLabel) {
+    ignoredColumns.remove(columnLabel);
   }
 
   void addProblem(TableProblem problem) {
@@ -133,7 +141,7 @@ final class ImportReport {
       json.add("place", table.displayName())
           .add("headerRow", table.headerRow())
           .add("columns", JSON.createObjectBuilder(table.labels()))
-          .add("ignoredColumns", JSON.createArrayBuilder(table.unknownColumns()));
+          .add("ignoredColumns", JSON.createArrayBuilder(ignoredColumns));
     }
     return json.build();
   }

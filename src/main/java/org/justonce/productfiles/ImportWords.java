@@ -9,7 +9,11 @@ final class ImportWords {
 
   private ImportWords() {}
 
+  static String text(String key) {
+    return WORDS.getString(key);
+  }
+
   static String[] list(String key) {
-    return WORDS.getString(key).split(", *", -1);
+    return text(key).split(", *", -1);
   }
 }

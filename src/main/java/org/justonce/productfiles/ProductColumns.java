@@ -35,24 +35,15 @@ final class ProductColumns {
               .withQualifiers(PriceTitle::isKnownQualifier)
               .withSuffixAllowed()
               .asNumeric(),
-          Column.optional(
-                  PRICE_MINOR,
-                  PRICE_MINOR,
-                  "price (cents)",
-                  "price in cents",
-                  "Preis (Cent)",
-                  "Preis in Cent")
-              .asNumeric(),
+          Column.optional(PRICE_MINOR, ImportWords.list(PRICE_MINOR)).asNumeric(),
           Column.optional(CURRENCY, ImportWords.list(CURRENCY)).withQualifiers(any -> true),
           Column.optional(STOCK, ImportWords.list(STOCK))
               .withQualifiers(NumberReader::isQuantityUnit)
               .asNumeric(),
-          Column.optional(
-                  ON_HAND, "on hand", "quantity on hand", "stock (on hand)", "qty_available")
+          Column.optional(ON_HAND, ImportWords.list(ON_HAND))
               .withQualifiers(NumberReader::isQuantityUnit)
               .asNumeric(),
-          Column.optional(WITHDRAWN, "withdrawn", "discontinued", "ausgelaufen")
-              .withQualifiers(any -> true),
+          Column.optional(WITHDRAWN, ImportWords.list(WITHDRAWN)).withQualifiers(any -> true),
           Column.optional(HANDLE, HANDLE, "URL handle").asShareable(),
           Column.optional(TRACK_STOCK, TRACK_STOCK).withQualifiers(any -> true));
 

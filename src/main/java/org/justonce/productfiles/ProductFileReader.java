@@ -3,8 +3,8 @@ package org.justonce.productfiles;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.io.IOException;
+import java.util.BitSet;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.justonce.catalogue.ProductQueries;
 import org.justonce.spreadsheet.Column;
 import org.justonce.spreadsheet.NumberReader;
@@ -40,7 +40,7 @@ class ProductFileReader {
     try {
       NumberReader numbers = new NumberReader();
       ImportOptions options = file.options();
-      FirstPass firstPass = new FirstPass(numbers, new AtomicBoolean());
+      FirstPass firstPass = new FirstPass(numbers);
       List<Column> columns = ProductColumns.ALL;
       TableSummary table = TableReader.read(file.path(), options.table(), columns, firstPass);
       if (!table.columns().containsKey(ProductColumns.SKU)) {
@@ -49,6 +49,7 @@ class ProductFileReader {
       }
       TableChoices choices = ExtraTitles.complete(options.table(), table);
       if (!choices.equals(options.table())) {
+        firstPass = new FirstPass(numbers);
         table = TableReader.read(file.path(), choices, columns, firstPass);
       }
       report.setTable(table);
@@ -57,7 +58,7 @@ class ProductFileReader {
       String stockTitle = table.columns().getOrDefault(ProductColumns.STOCK, "");
       if (Column.normalize(stockTitle).equals("instock")
           && table.rows() > 0
-          && !firstPass.hasStockOtherThan0Or1().get()
+          && !firstPass.hasStockOtherThan0Or1
           && !options.table().titles().containsKey(ProductColumns.STOCK)) {
         report.addProblem(
             new TableProblem(
@@ -76,6 +77,8 @@ class ProductFileReader {
                 + TableProblem.quoted(table.textAbove())
                 + " does not change what the columns mean.");
       }
+      ShopColumns shopColumns =
+          new ShopColumns(table, choices, firstPass.rowsWithSharedName, report);
       RowStager stager =
           new RowStager(
               products,
@@ -84,6 +87,7 @@ class ProductFileReader {
                   options.table().titles().containsKey(ProductColumns.HANDLE),
                   table.labels().get(ProductColumns.NAME),
                   report),
+              shopColumns,
               options,
               report,
               lines -> store.stage(importId, lines));
@@ -128,16 +132,37 @@ class ProductFileReader {
     }
   }
 
-  /** Scans all numbers first, because any row may reveal the decimal mark of the whole file. */
-  private record FirstPass(NumberReader numbers, AtomicBoolean hasStockOtherThan0Or1)
-      implements RowConsumer {
+  /** Finds what later rows reveal: the file's decimal mark, and that a product has variants. */
+  private static final class FirstPass implements RowConsumer {
+    private final NumberReader numbers;
+    private final BitSet rowsWithSharedName = new BitSet();
+    private boolean hasStockOtherThan0Or1;
+    private String name = "";
+    private int firstRowOfName;
+
+    FirstPass(NumberReader numbers) {
+      this.numbers = numbers;
+    }
 
     @Override
     public void accept(Row row) {
       numbers.learnDecimalMark(ProductRowParser.priceCell(row));
       numbers.learnDecimalMark(ProductRowParser.stockCell(row));
-      hasStockOtherThan0Or1.compareAndSet(
-          false, !List.of("", "0", "1").contains(ProductRowParser.stockCell(row).text()));
+      hasStockOtherThan0Or1 |=
+          !List.of("", "0", "1").contains(ProductRowParser.stockCell(row).text());
+      if (!List.of("", name).contains(row.text(ProductColumns.NAME))) {
+        name = row.text(ProductColumns.NAME);
+        firstRowOfName = 0;
+      }
+      if (name.isEmpty() || ProductRowParser.rawSku(row).isEmpty()) {
+        return;
+      }
+      if (firstRowOfName == 0) {
+        firstRowOfName = row.number();
+      } else {
+        rowsWithSharedName.set(firstRowOfName);
+        rowsWithSharedName.set(row.number());
+      }
     }
 
     @Override

@@ -85,12 +85,18 @@ final class ProductRowParser {
         row.number(),
         new ProductChange(
             rawSku(row),
-            name.isEmpty() ? null : name.text(),
+            name.isEmpty() ? null : withOptions(name.text(), row),
             currency,
             priceMinor(row, existing, Currency.getInstance(currency)),
             parseStockCount(row, existing, stockLevel),
             parseYesNo(row.cell(ProductColumns.WITHDRAWN)),
             parseYesNo(row.cell(ProductColumns.TRACK_STOCK))));
+  }
+
+  private static String withOptions(String name, Row row) {
+    Cell options = toSingleLine(row.cell(ShopColumns.OPTIONS));
+    String fullName = name + " - " + options.text();
+    return options.isEmpty() || fullName.length() > MAX_NAME_LENGTH ? name : fullName;
   }
 
   static Cell priceCell(Row row) {

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import org.justonce.catalogue.Product;
 import org.justonce.catalogue.ProductQueries;
 import org.justonce.catalogue.StockLevel;
@@ -17,6 +19,7 @@ import org.justonce.spreadsheet.TableProblem;
 final class RowStager implements RowConsumer {
   static final int BATCH_SIZE = 500;
 
+  private static final Pattern SKU_LIST = Pattern.compile("[,;|]| [/+&] ");
   private static final StockLevel NO_STOCK = new StockLevel(0, 0, 0);
 
   private final ProductQueries products;
@@ -25,21 +28,29 @@ final class RowStager implements RowConsumer {
   private final ImportReport report;
   private final Consumer<List<StagedLine>> batchWriter;
   private final VariantRows variants;
+  private final ShopColumns shopColumns;
   private final List<Row> rows = new ArrayList<>();
 
   RowStager(
       ProductQueries products,
       ProductRowParser parser,
       VariantRows variants,
+      ShopColumns shopColumns,
       ImportOptions options,
       ImportReport report,
       Consumer<List<StagedLine>> batchWriter) {
     this.products = products;
     this.parser = parser;
     this.variants = variants;
+    this.shopColumns = shopColumns;
     this.options = options;
     this.report = report;
     this.batchWriter = batchWriter;
+  }
+
+  @Override
+  public void accept(Row row, UnaryOperator<String> textByLabel) {
+    accept(shopColumns.complete(row, textByLabel, variants.continuesProduct(row)));
   }
 
   @Override
@@ -103,6 +114,16 @@ final class RowStager implements RowConsumer {
     rows.clear();
   }
 
+  private void warnIfNotRestored(Row row, String field, String state) {
+    if (!row.has(field)) {
+      String detail =
+          "The product stays %s. To change that, add a column \"%s\".".formatted(state, field);
+      shopColumns
+          .labels(field)
+          .forEach(label -> report.warn(row.number(), label, "unchanged", detail));
+    }
+  }
+
   private Optional<StagedLine> validate(Row row, Product existing, StockLevel level) {
     boolean isEmpty = row.isEmptyExcept(ProductColumns.NAME, ProductColumns.HANDLE);
     if (isEmpty
@@ -117,6 +138,19 @@ final class RowStager implements RowConsumer {
               ? "Skipped: no sku, price or stock of its own."
               : "Skipped: a new product without a price.");
       return Optional.empty();
+    }
+    if (SKU_LIST.matcher(ProductRowParser.rawSku(row)).find()) {
+      report.warn(
+          row.number(),
+          row.cell(ProductColumns.SKU).column(),
+          "several-skus",
+          "The cell is read as one sku. If it lists several, give each a row of its own.");
+    }
+    if (existing != null && existing.isWithdrawn()) {
+      warnIfNotRestored(row, ProductColumns.WITHDRAWN, "withdrawn");
+    }
+    if (existing != null && !existing.tracksStock()) {
+      warnIfNotRestored(row, ProductColumns.TRACK_STOCK, "untracked");
     }
     ProductLine line =
         parser.parse(existing == null ? variants.withInheritedName(row) : row, existing, level);

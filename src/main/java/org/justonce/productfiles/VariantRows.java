@@ -29,6 +29,14 @@ final class VariantRows {
     this.report = report;
   }
 
+  /** Whether the row belongs to the product above. Must precede {@link #withNameOfHandle}. */
+  boolean continuesProduct(Row row) {
+    String handle = row.text(ProductColumns.HANDLE);
+    return handle.isEmpty()
+        ? userMappedHandle && row.text(ProductColumns.NAME).isEmpty()
+        : handle.equals(currentHandle);
+  }
+
   /**
    * Gives an unnamed row the product name of the preceding rows with the same handle, and removes
    * the apostrophe that Shopify writes before a numeric SKU.

@@ -24,6 +24,7 @@ final class ColumnMapping {
   private final Map<String, String> chosenTitles;
   private final Map<String, List<Integer>> chosenIndexes = new HashMap<>();
   private final Map<String, Integer> indexes = new LinkedHashMap<>();
+  private final Map<String, Integer> ignoredIndexes = new LinkedHashMap<>();
   private final List<TableProblem> problems = new ArrayList<>();
   private final List<Column> missingColumns = new ArrayList<>();
 
@@ -200,11 +201,13 @@ final class ColumnMapping {
     return labels;
   }
 
-  /** The labels of the columns that have a title but are not mapped. */
-  List<String> ignoredLabels() {
-    return indexesWhere(index -> !title(index).isEmpty() && !indexes.containsValue(index)).stream()
-        .map(this::label)
-        .toList();
+  /** The index of each column that has a title but is not mapped, by {@link #label}. */
+  Map<String, Integer> ignoredIndexes() {
+    if (ignoredIndexes.isEmpty()) {
+      indexesWhere(index -> !title(index).isEmpty() && !indexes.containsValue(index))
+          .forEach(index -> ignoredIndexes.put(label(index), index));
+    }
+    return ignoredIndexes;
   }
 
   /** Whether each required column has at least a candidate. */

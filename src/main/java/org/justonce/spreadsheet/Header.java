@@ -84,7 +84,9 @@ record Header(RawTable table, RawRow titles, ColumnMapping mapping, String textA
               }
             });
     if (cells.size() == mapping.indexes().size()) {
-      consumer.accept(new Row(row.number(), cells, keysMergedFromAbove));
+      consumer.accept(
+          new Row(row.number(), cells, keysMergedFromAbove),
+          label -> row.displayedCell(mapping.ignoredIndexes().get(label)).text());
     }
   }
 

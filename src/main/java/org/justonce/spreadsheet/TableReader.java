@@ -62,7 +62,7 @@ public final class TableReader {
           header.titles().number(),
           header.columns(),
           header.mapping().labels(),
-          header.mapping().ignoredLabels(),
+          List.copyOf(header.mapping().ignoredIndexes().keySet()),
           header.textAbove(),
           sheets,
           problems.isEmpty() ? readDataRows(header, consumer) : 0);

@@ -149,7 +149,7 @@ class ImportTest {
           Product ID,Description,Unit price / @,Tea,21 | | 2100 50
           Product ID,Price tax excluded,Reference #,Unit price / 1,21,@, | | unclear-column 2000 50
           Reference,Price (tax excl.),Price (tax incl.) / @,20,24 | | 2400 50
-          SKU,Name,Description,In stock?,Stock,Sale price,Regular price / @,Tea,Green,1,7,18,21 | | 2100 7
+          SKU,Name,Description,In stock?,Stock,Sale price,Regular price / @,Tea,Green,1,7,18,21 | | ignored-value 2100 7
           Handle,Title,Variant SKU,Variant Inventory Qty,Variant Price / tea,Tea,@,7,21.00 / tea,,,, | | skipped 2100 7
           sku,price,special_price,qty,out_of_stock_qty / @,21.0000,,7.0000,0 | | 2100 7
           Internal Reference,Sales Price,Cost,Quantity On Hand / @,21.0,9.0,7.0 | | 2100 7
@@ -361,10 +361,127 @@ class ImportTest {
           Product ID,Varenummer,Price / @,17,21 | ignored-column 2100 50
           Varenummer,Pris / sku,price / @,21 | text-above-header 2100 50
           sku,Prijs,Price / @,9,21 | double-column 2000 50
+          sku,Price,Price,Pris / @,9,21,230 | double-column 2000 50
           """)
   void anExtraTitleNeitherDisplacesAColumnNorRejectsAFile(String csv, String outcome)
       throws IOException {
     assertThat(applyImport(upload(csv, null))).isEqualTo(outcome);
+  }
+
+  /** For each product: its name, and whether it is withdrawn or untracked. */
+  private String describeProducts(String... suffixes) {
+    return Stream.of(suffixes)
+        .map(suffix -> products.find(sku + suffix).orElseThrow().json())
+        .map(
+            product ->
+                product.getString("name")
+                    + (product.getBoolean("withdrawn") ? " withdrawn" : "")
+                    + (product.getBoolean("trackStock") ? "" : " untracked"))
+        .collect(Collectors.joining(", "));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Handle,Title,Option1 Value,Option2 Value,Variant SKU,Variant Inventory Tracker,Variant Inventory Qty,Variant Price,Status",
+        "URL handle,Title,Option1 value,Option2 value,SKU,Inventory tracker,Inventory quantity,Price,Status"
+      })
+  void shopifysStatusTrackerAndOptionsAreRead(String header) throws IOException {
+    ProductImport preview =
+        upload(
+            header
+                + " / cap,Cap,S,Red,@-a,shopify,1,9,archived / cap,,M,Red,@-b,,0,9, / cap,,,,,,,,"
+                + " / pot,Pot,Default Title,,@-c,,0,9,active / mug,Mug,Blue,,@-d,shopify,3,9,Draft",
+            "currency=EUR");
+
+    assertThat(applyImport(preview)).isEqualTo("read-value read-value skipped 2000 50");
+    assertThat(describeProducts("-a", "-b", "-c", "-d"))
+        .isEqualTo(
+            "Cap - S / Red withdrawn, Cap - M / Red withdrawn untracked, Pot untracked, Mug withdrawn");
+    assertThat(preview.json().getJsonArray("ignoredColumns")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          Item Name,Variation Name,Option Value 1,Archived,SKU,Price (EUR) / Cup,S,S,N,@,1 / Cup,M,M,Y,@-a,2 | | Cup - S, Cup - M withdrawn
+          Title,Option Value 1,SKU,Price (EUR) / Cup,S,@,1 / ,M,@-a,2 | handleColumn=Title | Cup - S, Cup - M
+          Handle,Title,Option1 Value,Status,SKU,Price (EUR) / c,Small cup,S,draft,@,1 / c,Big cup,L,active,@-a,2 | | Small cup withdrawn, Big cup
+          Name,Active (0/1),Reference,Price (EUR) / Cup,0,@,1 / Pot,,@-a,2 | | Cup withdrawn, Pot
+          name,product_online,sku,price (EUR) / Cup,1,@,1 / Pot,2,@-a,2 | | Cup, Pot withdrawn
+          Name,Inventory Tracking,SKU,Price (EUR) / Cup,product,@,1 / Pot,none,@-a,2 | | Cup, Pot untracked
+          Name,Status,SKU,Price (EUR) / Cup,draft,@,1 / Pot,archived,@-a,2 | withdrawnColumn=- | Cup, Pot
+          Name,Status,Withdrawn,SKU,Price (EUR) / Cup,draft,no,@,1 / Pot,active,yes,@-a,2 | | Cup, Pot withdrawn
+          """)
+  void theColumnsOfOtherShopsAreReadUnlessTheUserDecides(String csv, String option, String expected)
+      throws IOException {
+    applyImport(upload(csv, option));
+
+    assertThat(describeProducts("", "-a")).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          Status | active | unlisted
+          Status | active | #N/A
+          Published | 1 | -1
+          Published on online store | TRUE | FALSE
+          Gepubliceerd | 1 | 0
+          Product Visible? | Y | N
+          visible | true | false
+          Visibility in catalog | visible | hidden
+          Available for order (0 = No, 1 = Yes) | 1 | 0
+          Variant Inventory Policy | deny | continue
+          Continue selling when out of stock | DENY | CONTINUE
+          Backorders allowed? | 0 | notify
+          manage_stock | 1 | 0
+          is_in_stock | 1 | 0
+          inventory | '' | OutOfStock
+          Sale Price | 0.00 | 1
+          special_price | '' | 18.0000
+          Tax included | yes | no
+          VARIATION 1 VALUES | S | S,M
+          """)
+  void aColumnThatIsNotReadIsNamedOnlyIfItsValueMatters(String title, String usual, String other)
+      throws IOException {
+    String csv = "sku;price;stock;" + title + " / @;20;7;";
+    ProductImport preview = upload(csv + other, null);
+
+    assertThat(warnedColumns(upload(csv + usual, null))).isEmpty();
+    assertThat(warnedColumns(preview)).containsExactly(title);
+    assertThat(applyImport(preview)).isEqualTo("ignored-value 2000 7");
+    assertThat(describeProducts("")).isEqualTo("Tea");
+  }
+
+  @Test
+  void aColumnThatAloneTellsProductsApartIsNamed() throws IOException {
+    String csv = "sku,name,Size,price (EUR),stock / @,Cup,S,1,1 / @-a,%s,M,1,1";
+
+    assertThat(warnedColumns(upload(csv.formatted("Cup"), null))).containsExactly("Size");
+    assertThat(warnedColumns(upload(csv.formatted("Pot"), null))).isEmpty();
+  }
+
+  @Test
+  void aShopsColumnsUndoNoWithdrawalAndSaySo() throws IOException {
+    applyImport(upload("sku,withdrawn,track stock / @,yes,no", null));
+    ProductImport preview = upload("sku,Status,Inventory tracker / @,active,shopify", null);
+    applyImport(preview);
+
+    assertThat(warnedColumns(preview)).containsExactly("Status", "Inventory tracker");
+    assertThat(describeProducts("")).isEqualTo("Tea withdrawn untracked");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {",", ", ", ";", "|", " + "})
+  void severalSkusInOneCellAreWarnedOf(String separator) throws IOException {
+    String csv = "TITLE,PRICE,CURRENCY_CODE,QUANTITY,SKU / Cup,9,EUR,1,\"@-a" + separator + "b\"";
+
+    assertThat(applyImport(upload(csv, null))).isEqualTo("several-skus 2000 50");
   }
 
   @Test
