@@ -90,7 +90,7 @@ class InvoicesTest {
     assertThat(refund).isInstanceOf(RefundResult.Accepted.class);
     assertThat(shop.eventTypes(order)).containsExactly("order.placed", "order.paid");
     assertThat(shop.orderJson(order).getValue("/lines/0"))
-        .hasToString(SERVICE_LINE.replace('\'', '"'));
+        .isEqualTo(TestedOrders.json(SERVICE_LINE.replace("}", ",'returnedQuantity':0}")));
     assertThat(shop.orderJson(order).getValue("/lines/2/sku")).isEqualTo(Json.createValue(id));
     assertThat(List.of(shop.availableUnits(tea), shop.availableUnits(id))).containsExactly(9L, 0L);
   }

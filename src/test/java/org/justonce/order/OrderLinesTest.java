@@ -134,6 +134,16 @@ class OrderLinesTest {
         .doesNotHaveDuplicates();
   }
 
+  @Test
+  void aLineWithoutAProductCanBeCopiedIntoTheNextOrder() {
+    String wrapping = newOrder().json().getValue("/lines/2").toString();
+
+    String next = shop.placeOrder(tenant, "{'currency':'EUR','lines':[" + wrapping + "]}");
+
+    assertThat(reader.read(tenant, next).orElseThrow().json().getValue("/lines/0"))
+        .hasToString(wrapping);
+  }
+
   private JsonObject problemOf(String lines) {
     return ((PlaceResult.Refused) place(lines)).problem().toJson("");
   }

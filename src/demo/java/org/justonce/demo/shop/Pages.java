@@ -50,12 +50,11 @@ record Pages(Justonce justonce, Shipping shipping) {
         Jsons.objects(justonce.get(ordersOf(email)), "items").stream()
             .map(Pages::orderRow)
             .collect(joining());
+    String table = "<table><tr><th>Order<th>Items<th>Total<th>Status</tr>" + rows + "</table>";
     return page(
         200,
-        "Orders of " + email,
-        rows.isEmpty()
-            ? "<p>You have no orders yet.</p>"
-            : "<table><tr><th>Order<th>Items<th>Total<th>Status</tr>" + rows + "</table>");
+        "My orders",
+        "<p>" + escape(email) + "</p>" + (rows.isEmpty() ? "<p>No orders yet.</p>" : table));
   }
 
   /** The path is the same in this shop and in Justonce's API, which returns the newest 50. */

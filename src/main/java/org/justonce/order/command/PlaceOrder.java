@@ -45,6 +45,8 @@ public record PlaceOrder(
       List<String> customFields =
           Stream.of("name", "unitPriceMinor").filter(field -> !document.isAbsent(field)).toList();
       if (document.isAbsent("sku") && !customFields.isEmpty()) {
+        // Programs copy such lines from an earlier order, so the response's field is ignored.
+        document.number("returnedQuantity");
         return new Line(
             null,
             checkWholeNumber(document, "quantity") ? document.int32("quantity") : 0,
