@@ -204,7 +204,7 @@ class CustomerSearchTest {
           Ann van der Lee     | Lee, Ann        | true
           Ann van der Lee     | annvanderlee    | true
           Ann van der Lee     | Le              | false
-          Ann van der Lee     | Bob Lee         | false
+          Ann van der Lee     | Bo Lee          | false
           Eva Müller-Weiß     | MÜLLER          | true
           Eva Müller-Weiß     | WEISS           | true
           İpek Yılmaz         | ipek YILMAZ     | true
