@@ -1,5 +1,6 @@
 # x-problems: codes of the problems that an operation answers with; replaced by full answers when the document is served, which also adds
 # what a key does to each protected operation.
+# A field of a request has no `default`, because generators then make it mandatory.
 openapi: 3.1.0
 info:
   title: Justonce
@@ -7,6 +8,8 @@ info:
   description: >-
     Orders and payments in which every business effect happens exactly once. An operation ignores query parameters that it does not know,
     and names them in the response header `Justonce-Ignored-Parameters`. Only the import of products rejects them.
+    A boolean that a request's body leaves out is false, unless its description says otherwise. A response field is optional if it depends on
+    the case, or if it is missing when a response that an earlier release stored is replayed.
   license:
     name: Apache-2.0
     identifier: Apache-2.0
@@ -2609,6 +2612,7 @@ components:
   schemas:
     Product:
       type: object
+      required: [sku, name, currency, priceMinor, available, reserved, sold, withdrawn]
       properties:
         sku: {type: string}
         name: {type: [string, "null"]}
@@ -2621,6 +2625,7 @@ components:
         trackStock: {type: boolean, description: "if false, it is never sold out, and orders change none of its counts"}
     ProductPage:
       type: object
+      required: [items]
       properties:
         items:
           type: array
@@ -2628,6 +2633,7 @@ components:
             $ref: "#/components/schemas/Product"
     ProductImport:
       type: object
+      required: [id, state, startedAt, rowsRead, rowsApplied]
       properties:
         id: {type: string}
         state:
@@ -2678,6 +2684,7 @@ components:
       additionalProperties: {type: string}
     RowProblem:
       type: object
+      required: [row, column, code, detail]
       properties:
         row: {type: integer, description: "as spreadsheets count them, from 1; 0 for the whole file"}
         column: {type: string}
@@ -2685,6 +2692,7 @@ components:
         detail: {type: string}
     RowChange:
       type: object
+      required: [row, sku, new, currency, changes]
       properties:
         row: {type: integer}
         sku: {type: string}
@@ -2699,6 +2707,7 @@ components:
         $ref: "#/components/schemas/MemberChange"
     MemberChange:
       type: object
+      required: [from, to]
       properties:
         from: {type: string}
         to: {type: string}
@@ -2715,6 +2724,7 @@ components:
         trackStock: {type: boolean, description: "false for what is never sold out. Left out, it stays as it is, and is true for a new product"}
     StockMovement:
       type: object
+      required: [sku, reference, quantity, available, reason, actor, at]
       properties:
         sku: {type: string}
         reference: {type: string}
@@ -2725,6 +2735,7 @@ components:
         at: {type: string, format: date-time}
     StockMovementPage:
       type: object
+      required: [items]
       properties:
         items:
           type: array
@@ -2765,6 +2776,8 @@ components:
       enum: [ORDINARY, NOT_CAPTURED, UNKNOWN_PAYMENT]
     JournalEntry:
       type: object
+      required: [id, day, bookedAt, valueDate, kind, subject, amountMinor, writtenOffMinor, currency, provider, providerRef,
+        refundOrDisputeRef, orderId, orderReference, paymentId, tenant, channel, decidedBy, category]
       properties:
         id: {type: string, format: uuid}
         day: {type: string, format: date}
@@ -2789,6 +2802,7 @@ components:
           $ref: "#/components/schemas/JournalEntryCategory"
     JournalPage:
       type: object
+      required: [from, to, timeZone, final, finalThrough, cursor, items]
       properties:
         from: {type: [string, "null"], format: date}
         to: {type: string, format: date}
@@ -2805,6 +2819,8 @@ components:
       enum: [applied, waiting, returned, givenBack, disputed]
     MoneyOfDay:
       type: object
+      required: [day, provider, currency, arrivedMinor, appliedMinor, waitingMinor, returnedMinor, givenBackMinor, disputedMinor,
+        unreadable]
       properties:
         day: {type: string, format: date}
         provider: {type: string}
@@ -2818,6 +2834,7 @@ components:
         unreadable: {type: integer, description: number of payments without readable data}
     MoneyList:
       type: object
+      required: [from, to, timeZone, items]
       properties:
         from: {type: string, format: date}
         to: {type: string, format: date}
@@ -2828,6 +2845,7 @@ components:
             $ref: "#/components/schemas/MoneyOfDay"
     MoneyMovement:
       type: object
+      required: [id, at, type, state, countsAs, provider, providerRef, refundOrDisputeRef, orderId, amountMinor, currency]
       properties:
         id: {type: string}
         at: {type: string, format: date-time}
@@ -2846,6 +2864,7 @@ components:
         currency: {type: [string, "null"]}
     MoneyMovementPage:
       type: object
+      required: [items]
       properties:
         items:
           type: array
@@ -2853,6 +2872,7 @@ components:
             $ref: "#/components/schemas/MoneyMovement"
     UnassignedReversal:
       type: object
+      required: [id, at, paymentId, amountMinor, currency]
       properties:
         id: {type: string, format: uuid}
         at: {type: string, format: date-time, description: when it was first reported}
@@ -2861,6 +2881,7 @@ components:
         currency: {type: string}
     UnassignedReversalPage:
       type: object
+      required: [items]
       properties:
         items:
           type: array
@@ -2868,6 +2889,7 @@ components:
             $ref: "#/components/schemas/UnassignedReversal"
     MoneyCheck:
       type: object
+      required: [currency, figure, listedMinor, withoutOrderMinor, ordersMinor, differenceMinor]
       properties:
         currency: {type: string}
         figure:
@@ -2878,6 +2900,7 @@ components:
         differenceMinor: {type: integer, format: int64, description: what is left; 0 if all is well}
     MoneyCheckList:
       type: object
+      required: [items, findings]
       properties:
         from: {type: string, format: date}
         to: {type: string, format: date}
@@ -2893,6 +2916,7 @@ components:
             $ref: "#/components/schemas/MoneyFinding"
     MoneyFinding:
       type: object
+      required: [type, paymentId, orderId, reversalId, amountMinor, currency]
       properties:
         type:
           type: string
@@ -2934,6 +2958,7 @@ components:
         journalTo: {type: string, format: date, description: the last such day}
     FailFast:
       type: object
+      required: [mode, reason, changedBy, changedAt, closed, causes]
       properties:
         mode:
           description: the operators' setting; null if this node cannot read it
@@ -2956,6 +2981,8 @@ components:
       description: "`FAILED` means that the action is no longer possible, or would now book another amount, overpay an order or put more at stake"
     Approval:
       type: object
+      required: [id, status, kind, subjectId, orderId, tenant, amountMinor, currency, details, reason, requestedBy, requestedAt, decidedBy,
+        decidedAt, note]
       properties:
         id: {type: string, format: uuid}
         status:
@@ -2981,6 +3008,7 @@ components:
         note: {type: [string, "null"], description: why it was rejected or has failed}
     OrderEffect:
       type: object
+      required: [orderId, tenant, outstandingMinor, reversedMinor, amountMinor, writeOffMinor]
       properties:
         orderId: {type: string, format: uuid}
         tenant: {type: string}
@@ -2993,6 +3021,7 @@ components:
       description: the other members of the request
     ApprovalList:
       type: object
+      required: [items]
       properties:
         items:
           type: array
@@ -3000,6 +3029,7 @@ components:
             $ref: "#/components/schemas/Approval"
     AuditEntry:
       type: object
+      required: [id, doneAt, actor, credential, action, target, reason, amountMinor, currency, outcome, orderId, orderReference]
       properties:
         id: {type: string}
         doneAt: {type: string, format: date-time}
@@ -3025,6 +3055,7 @@ components:
         orderReference: {type: [string, "null"], description: the shop's number of that order}
     Endpoint:
       type: object
+      required: [id, tenant, url, events, state, createdAt, offSince, failingSince, lastTakenAt, oldestWaitingSince]
       properties:
         id: {type: string, format: uuid}
         tenant: {type: string}
@@ -3048,6 +3079,7 @@ components:
       allOf:
         - $ref: "#/components/schemas/Endpoint"
       type: object
+      required: [secret, shown]
       properties:
         secret: {type: [string, "null"], description: "`whsec_` and a key in base64; null in a replay"}
         shown: {type: boolean, description: whether it was already shown}
@@ -3056,6 +3088,7 @@ components:
       enum: [WAITING, TAKEN, FAILED]
     Delivery:
       type: object
+      required: [eventId, type, orderId, state, tries, waitingSince, nextTryAt, endedAt, body]
       properties:
         eventId: {type: string, format: uuid}
         type: {type: string}
@@ -3069,6 +3102,7 @@ components:
         body: {type: string, description: as it is sent}
     DeliveryAttempt:
       type: object
+      required: [id, eventId, triedAt, durationMs, status, answer, failure]
       properties:
         id: {type: string, format: uuid}
         eventId: {type: string, format: uuid}
@@ -3079,6 +3113,7 @@ components:
         failure: {type: [string, "null"], description: why there was no answer}
     Resend:
       type: object
+      required: [id, endpointId, eventId, from, to, beyondRetention, events, askedAt, endedAt]
       properties:
         id: {type: string, format: uuid}
         endpointId: {type: [string, "null"], description: null for the topic}
@@ -3091,6 +3126,7 @@ components:
         endedAt: {type: [string, "null"], format: date-time}
     EndpointPage:
       type: object
+      required: [items]
       properties:
         items:
           type: array
@@ -3098,6 +3134,7 @@ components:
             $ref: "#/components/schemas/Endpoint"
     DeliveryPage:
       type: object
+      required: [items]
       properties:
         items:
           type: array
@@ -3105,6 +3142,7 @@ components:
             $ref: "#/components/schemas/Delivery"
     DeliveryAttemptPage:
       type: object
+      required: [items]
       properties:
         items:
           type: array
@@ -3112,6 +3150,7 @@ components:
             $ref: "#/components/schemas/DeliveryAttempt"
     ResendPage:
       type: object
+      required: [items]
       properties:
         items:
           type: array
@@ -3147,7 +3186,7 @@ components:
           minItems: 1
           items: {type: string}
           description: "types such as `order.paid`"
-        enabled: {type: boolean}
+        enabled: {type: boolean, description: "left out, it stays as it is"}
     RotateEndpointSecret:
       type: object
       additionalProperties: false
@@ -3186,6 +3225,7 @@ components:
         event is next. `PARKED`: an operator stopped it. `SENT`: the broker has it.
     OutboxEvent:
       type: object
+      required: [id, stream, sequence, type, state, claimedBy, claimedUntil, createdAt, sentAt, parkedAt]
       properties:
         id: {type: string, format: uuid}
         stream: {type: string, description: the id of the order}
@@ -3200,6 +3240,7 @@ components:
         parkedAt: {type: [string, "null"], format: date-time}
     InboxEntry:
       type: object
+      required: [consumer, messageId, bodySha256, receivedAt]
       properties:
         consumer: {type: string}
         messageId: {type: string}
@@ -3207,6 +3248,7 @@ components:
         receivedAt: {type: string, format: date-time, description: when it took effect}
     MessageFailure:
       type: object
+      required: [consumer, messageId, bodySha256, reason, deliveryCount, failedAt]
       properties:
         consumer: {type: string}
         messageId: {type: string, description: "the message id; for a message without a usable id, a substitute name"}
@@ -3223,6 +3265,7 @@ components:
         answer. `EXPIRED`: the key can be used again; the record will be deleted.
     IdempotencyRecord:
       type: object
+      required: [id, tenant, key, state, fingerprint, owner, leaseUntil, status, bodyBytes, createdAt, completedAt, expiresAt]
       properties:
         id: {type: string, pattern: "^[A-Za-z0-9_-]+$"}
         tenant: {type: string}
@@ -3240,6 +3283,7 @@ components:
         expiresAt: {type: string, format: date-time}
     ApiKey:
       type: object
+      required: [id, client, tenant, roles, createdAt, disabledAt, expiresAt]
       properties:
         id: {type: string, format: uuid}
         client: {type: string}
@@ -3257,6 +3301,7 @@ components:
       allOf:
         - $ref: "#/components/schemas/ApiKey"
       type: object
+      required: [key, shown]
       properties:
         key:
           type: [string, "null"]
@@ -3335,7 +3380,7 @@ components:
             $ref: "#/components/schemas/Adjustment"
           description: what changes the total and is no product, such as postage or a voucher. If the total is 0, the order is paid at once
         expiresAt: {type: string, format: date-time, description: until when it waits for its payment}
-        partialPayments: {type: boolean, default: false, description: whether payments of any amount add up}
+        partialPayments: {type: boolean, description: whether payments of any amount add up}
         capture: {type: string, enum: [automatic, manual], description: "`manual` only holds the money, until `captureOrder`; not with `partialPayments`"}
         dueAt: {type: string, format: date-time, description: "only without stock: the order stays payable after this time, and expires only by a given `expiresAt`"}
     ExtendOrder:
@@ -3363,6 +3408,7 @@ components:
         reason: {type: string, minLength: 1, maxLength: 1024}
     PaymentAuthorization:
       type: object
+      required: [status, amountMinor, captureBefore, provider, providerRef, captureMinor, reason]
       properties:
         status: {type: string, enum: [HELD, CAPTURING, CAPTURED, RELEASING, RELEASED, LAPSED]}
         amountMinor:
@@ -3389,6 +3435,7 @@ components:
         valueDate: {type: [string, "null"], format: date, description: "the day on which the money moved, for the journal; not in the future"}
     Order:
       type: object
+      required: [id, status, currency, totalMinor, lines, payment, createdAt, expiresAt]
       properties:
         id: {type: string, format: uuid}
         status:
@@ -3435,6 +3482,7 @@ components:
         overdue: {type: boolean, description: whether it is unpaid after `dueAt`}
     Payment:
       type: object
+      required: [id, provider, providerRef, amountMinor, currency, paidAt]
       properties:
         id: {type: string, format: uuid}
         provider: {type: string}
@@ -3516,6 +3564,7 @@ components:
       allOf:
         - $ref: "#/components/schemas/Order"
       type: object
+      required: [tenant]
       properties:
         tenant: {type: string}
     MarkOrderPaid:
@@ -3532,8 +3581,8 @@ components:
         currency:
           $ref: "#/components/schemas/Currency"
         reason: {type: string, minLength: 1, maxLength: 1024, description: for the audit log and the order's history}
-        acceptDifference: {type: boolean, default: false, description: the order is paid though another amount is due}
-        partPayment: {type: boolean, default: false, description: "a smaller amount is applied, and the rest stays due; not with `acceptDifference`"}
+        acceptDifference: {type: boolean, description: the order is paid though another amount is due}
+        partPayment: {type: boolean, description: "a smaller amount is applied, and the rest stays due; not with `acceptDifference`"}
         valueDate: {type: [string, "null"], format: date, description: "the day on which the money arrived, for the journal; not in the future"}
     RecordPayment:
       type: object
@@ -3556,21 +3605,24 @@ components:
       required: [reason]
       properties:
         reason: {type: string, minLength: 1, maxLength: 1024, description: for the audit log}
-        uncollectable: {type: boolean, default: false, description: "an open order ends as `CANCELLED`, and not as `PAID`; required if nothing of it is paid"}
+        uncollectable: {type: boolean, description: "an open order ends as `CANCELLED`, and not as `PAID`; required if nothing of it is paid"}
     OrderMarkedPaid:
       type: object
+      required: [alreadyPaid, order]
       properties:
         alreadyPaid: {type: boolean}
         order:
           $ref: "#/components/schemas/OrderOfAnyTenant"
     PaidOrder:
       type: object
+      required: [alreadyPaid, order]
       properties:
         alreadyPaid: {type: boolean}
         order:
           $ref: "#/components/schemas/Order"
     KeptPayment:
       type: object
+      required: [id, status, provider, providerRef, amountMinor, currency, reason, claimedOrderId, orderId, door, recordedAt, resolution]
       properties:
         id: {type: string, format: uuid}
         status:
@@ -3608,6 +3660,8 @@ components:
         formerOrderId: {type: string, format: uuid, description: "the order that it has left; missing if there is none"}
     DeadLetter:
       type: object
+      required: [id, messageId, brokersId, queue, sentAt, expiredAt, failure, orderId, type, correlationId, priority, persistent, text,
+        textLength]
       properties:
         id: {type: string, description: changes each time the message becomes a dead letter}
         messageId:
@@ -3657,8 +3711,8 @@ components:
           minLength: 1
           maxLength: 255
           description: required with `apply`, not allowed otherwise; an order of any tenant
-        acceptDifference: {type: boolean, default: false, description: "with `apply`: the order is paid though the amount is another one"}
-        partPayment: {type: boolean, default: false, description: "with `apply`: a smaller amount is applied, and the rest stays due; not with `acceptDifference`"}
+        acceptDifference: {type: boolean, description: "with `apply`: the order is paid though the amount is another one"}
+        partPayment: {type: boolean, description: "with `apply`: a smaller amount is applied, and the rest stays due; not with `acceptDifference`"}
         providerRef:
           type: string
           minLength: 1
@@ -3678,7 +3732,7 @@ components:
         provider: {type: [string, "null"], pattern: "^[a-z0-9-]{1,32}$", description: "with `refund`: who has sent the money; by default the payment's provider"}
         refundRef: {type: [string, "null"], minLength: 1, maxLength: 255, description: "with `refund`: that provider's id of the refund; required with `amountMinor`, which is otherwise all that is left"}
         valueDate: {type: [string, "null"], format: date, description: "with `refund`: the day on which the money moved; not in the future"}
-        acceptOverrefund: {type: boolean, default: false, description: "with `refund`: more has gone back than was left of the payment"}
+        acceptOverrefund: {type: boolean, description: "with `refund`: more has gone back than was left of the payment"}
     PaymentShare:
       type: object
       additionalProperties: false
@@ -3687,16 +3741,16 @@ components:
         orderId: {type: string, minLength: 1, maxLength: 255}
         amountMinor:
           $ref: "#/components/schemas/Money"
-        acceptDifference: {type: boolean, default: false, description: the order is paid though another amount is due}
-        partPayment: {type: boolean, default: false, description: "a smaller amount is applied, and the rest stays due; not with `acceptDifference`"}
+        acceptDifference: {type: boolean, description: the order is paid though another amount is due}
+        partPayment: {type: boolean, description: "a smaller amount is applied, and the rest stays due; not with `acceptDifference`"}
     MovePayment:
       type: object
       additionalProperties: false
       required: [reason]
       properties:
         orderId: {type: string, minLength: 1, maxLength: 255, description: "the order that gets the payment; without it, the payment becomes unapplied"}
-        acceptDifference: {type: boolean, default: false, description: the order is paid though another amount is due}
-        partPayment: {type: boolean, default: false, description: "a smaller amount is applied, and the rest stays due; not with `acceptDifference`"}
+        acceptDifference: {type: boolean, description: the order is paid though another amount is due}
+        partPayment: {type: boolean, description: "a smaller amount is applied, and the rest stays due; not with `acceptDifference`"}
         reason: {type: string, minLength: 1, maxLength: 1024, description: for the audit log and the order's history}
     MergePayments:
       type: object
@@ -3727,10 +3781,12 @@ components:
           $ref: "#/components/schemas/Money"
     CorrectionResult:
       type: object
+      required: [alreadyCorrected]
       properties:
         alreadyCorrected: {type: boolean, description: "the books were so before, and nothing was changed"}
     Receipt:
       type: object
+      required: [id, provider, providerRef, currency, complete, amountMinor, unallocatedMinor, unassignedMinor, parts, reversals]
       properties:
         id: {type: string, format: uuid, description: the id of its first payment}
         provider: {type: string}
@@ -3751,6 +3807,7 @@ components:
             $ref: "#/components/schemas/ReceiptReversal"
     ReceiptPart:
       type: object
+      required: [paymentId, orderId, amountMinor, currency, reversedMinor, refundableMinor, claim]
       properties:
         paymentId: {type: string, format: uuid}
         orderId: {type: [string, "null"], description: the order that it pays}
@@ -3765,6 +3822,7 @@ components:
           description: "if a shop or an operator recorded it: `OPEN` until its provider reports it, `HELD` while it is only authorized, then `CONFIRMED`, or `MERGED` if the report had other data"
     ReceiptReversal:
       type: object
+      required: [id, type, state, reference, refundId, amountMinor, currency, unassignedMinor, shares]
       properties:
         id: {type: string, format: uuid}
         type: {type: string, enum: [refund, dispute]}
@@ -3812,6 +3870,8 @@ components:
             $ref: "#/components/schemas/ReturnLine"
     Refund:
       type: object
+      required: [id, status, amountMinor, currency, reason, reference, returnLines, provider, providerRef, refundRef, failure,
+        needsOperator, askedAt, endedAt]
       properties:
         id: {type: string, format: uuid}
         orderId: {type: string, format: uuid, description: absent in the refund of an unapplied payment}
@@ -3842,6 +3902,7 @@ components:
     RefundPart:
       type: object
       description: has the other fields of a refund too
+      required: [id, amountMinor, provider, providerRef]
       properties:
         id: {type: string, format: uuid}
         amountMinor: {type: integer, format: int64}
@@ -3849,6 +3910,7 @@ components:
         providerRef: {type: string}
     Refunds:
       type: object
+      required: [items]
       properties:
         items:
           type: array
@@ -3858,6 +3920,7 @@ components:
       allOf:
         - $ref: "#/components/schemas/Refund"
       type: object
+      required: [askedBy, endedBy, note]
       properties:
         sentBy: {type: string, description: "the provider that sends the money; `provider`, unless an operator has named another"}
         askedBy: {type: [string, "null"], description: the operator who asked for it}
@@ -3865,6 +3928,7 @@ components:
         note: {type: [string, "null"], description: "that operator's reason"}
     RefundsOfAllTenants:
       type: object
+      required: [items]
       properties:
         items:
           type: array
@@ -3878,11 +3942,12 @@ components:
         outcome: {type: string, enum: [done, failed, taken-back]}
         provider: {type: [string, "null"], pattern: "^[a-z0-9-]{1,32}$", description: "with `done`: who has sent the money"}
         valueDate: {type: [string, "null"], format: date, description: "with `done`: the day on which the money moved; not in the future"}
-        acceptOverrefund: {type: boolean, default: false, description: "with `done`: more has gone back than was left of the payment"}
+        acceptOverrefund: {type: boolean, description: "with `done`: more has gone back than was left of the payment"}
         refundRef: {type: [string, "null"], minLength: 1, maxLength: 255, description: the provider's name of the refund}
         note: {type: string, minLength: 1, maxLength: 1024}
     PaymentAttempts:
       type: object
+      required: [items]
       properties:
         items:
           type: array
@@ -3890,6 +3955,7 @@ components:
             $ref: "#/components/schemas/PaymentAttempt"
     PaymentAttempt:
       type: object
+      required: [provider, attempt, begunAt, providerPaymentId, endedAt, endReason]
       properties:
         provider: {type: string}
         attempt: {type: integer, description: from 1}
@@ -3899,10 +3965,12 @@ components:
         endReason: {type: [string, "null"], description: for example `payment-failed`}
     EndedPaymentAttempt:
       type: object
+      required: [ended]
       properties:
         ended: {type: boolean, description: false if no attempt was under way}
     ProviderEventPage:
       type: object
+      required: [items]
       properties:
         items:
           type: array
@@ -3910,6 +3978,7 @@ components:
             $ref: "#/components/schemas/ProviderEvent"
     ProviderEvent:
       type: object
+      required: [id, provider, deliveryId, reason, type, times, receivedAt, repeatedAt]
       properties:
         id: {type: string}
         provider: {type: string}
@@ -3938,22 +4007,26 @@ components:
         locale: {type: [string, "null"], maxLength: 35, description: "the language of the provider's pages, for example `de-AT`"}
     OpenedPayment:
       type: object
+      required: [providerPaymentId, paymentUrl]
       properties:
         providerPaymentId: {type: string}
         paymentUrl: {type: string, format: uri}
     ResolvedPayment:
       type: object
+      required: [alreadyResolved, payment]
       properties:
         alreadyResolved: {type: boolean}
         payment:
           $ref: "#/components/schemas/KeptPayment"
     RedrivenDeadLetters:
       type: object
+      required: [redriven, more]
       properties:
         redriven: {type: integer}
         more: {type: boolean, description: whether more dead letters are left}
     RedrivenDeadLetter:
       type: object
+      required: [outcome, messageId]
       properties:
         outcome:
           type: string
@@ -3964,6 +4037,7 @@ components:
         messageId: {type: string}
     RetriedOutboxEvent:
       type: object
+      required: [outcome, waitsFor]
       properties:
         outcome:
           type: string
@@ -3974,6 +4048,7 @@ components:
         waitsFor: {type: [string, "null"], description: "with `BEHIND_PARKED`, the parked event to retry first"}
     ParkedOutboxEvent:
       type: object
+      required: [outcome]
       properties:
         outcome: {type: string, enum: [PARKED, ALREADY_PARKED, ALREADY_SENT]}
     SetFailFast:
@@ -3993,6 +4068,7 @@ components:
         reason: {type: string, minLength: 1, maxLength: 1024, description: for the audit log}
     ReleasedIdempotencyRecord:
       type: object
+      required: [outcome]
       properties:
         outcome: {type: string, enum: [RELEASED, NOT_HELD]}
     ExpireIdempotencyRecord:
@@ -4003,10 +4079,12 @@ components:
         reason: {type: string, minLength: 1, maxLength: 1024, description: for the audit log}
     ExpiredIdempotencyRecord:
       type: object
+      required: [outcome]
       properties:
         outcome: {type: string, enum: [EXPIRED, ALREADY_EXPIRED]}
     RunningKey:
       type: object
+      required: [tenant, key, hold, elapsedMs]
       properties:
         tenant: {type: string}
         key: {type: string}
@@ -4014,6 +4092,7 @@ components:
         elapsedMs: {type: integer, format: int64}
     RunningKeys:
       type: object
+      required: [node, items]
       properties:
         node: {type: string}
         items:
@@ -4029,12 +4108,12 @@ components:
         overlap:
           type: string
           format: duration
-          default: PT0S
           description: >-
             how long the old key stays valid, plus up to 5 seconds: an ISO 8601 duration of whole seconds, up to 7 days, for example
-            `PT1H`
+            `PT1H`; default `PT0S`
     CallbackOutcome:
       type: object
+      required: [outcome, reason]
       properties:
         outcome:
           type: string
@@ -4079,6 +4158,7 @@ components:
         quantity: {type: integer, minimum: 1, maximum: 1000000}
     OrderLine:
       type: object
+      required: [quantity, unitPriceMinor]
       properties:
         sku: {type: string, description: absent in a line without a product}
         name: {type: string, description: of a line without a product}
@@ -4104,6 +4184,7 @@ components:
           $ref: "#/components/schemas/Currency"
     Resolution:
       type: object
+      required: [action, by, at, note]
       properties:
         action:
           $ref: "#/components/schemas/ResolutionAction"
@@ -4116,6 +4197,7 @@ components:
           description: "the payment that replaced it: its own data was unreadable, or the order had another provider's payment with the same reference"
     DeadLetterFailure:
       type: object
+      required: [reason, deliveryCount, failedAt]
       properties:
         reason: {type: string}
         deliveryCount: {type: integer, description: number of deliveries up to the last failure}
@@ -4124,6 +4206,7 @@ components:
       allOf:
         - $ref: "#/components/schemas/KeptPayment"
       type: object
+      required: [rawEvent]
       properties:
         rawEvent:
           type: [string, "null"]
@@ -4139,6 +4222,7 @@ components:
       allOf:
         - $ref: "#/components/schemas/OutboxEvent"
       type: object
+      required: [waitsFor, payloadBytes, payloadSha256]
       properties:
         waitsFor:
           type: [string, "null"]
@@ -4149,11 +4233,13 @@ components:
       allOf:
         - $ref: "#/components/schemas/NewApiKey"
       type: object
+      required: [replaces]
       properties:
         replaces:
           $ref: "#/components/schemas/ApiKey"
     OrderPage:
       type: object
+      required: [items]
       properties:
         items:
           type: array
@@ -4161,6 +4247,7 @@ components:
             $ref: "#/components/schemas/Order"
     HistoryPage:
       type: object
+      required: [items]
       properties:
         items:
           type: array
@@ -4168,6 +4255,7 @@ components:
             $ref: "#/components/schemas/HistoryEntry"
     PaymentPage:
       type: object
+      required: [items]
       properties:
         items:
           type: array
@@ -4175,6 +4263,7 @@ components:
             $ref: "#/components/schemas/KeptPayment"
     OrderOfAnyTenantPage:
       type: object
+      required: [items]
       properties:
         items:
           type: array
@@ -4182,6 +4271,7 @@ components:
             $ref: "#/components/schemas/OrderOfAnyTenant"
     HistoryOfAnyTenantPage:
       type: object
+      required: [items]
       properties:
         items:
           type: array
@@ -4189,6 +4279,7 @@ components:
             $ref: "#/components/schemas/HistoryEntryOfAnyTenant"
     DeadLetterPage:
       type: object
+      required: [items]
       properties:
         items:
           type: array
@@ -4196,6 +4287,7 @@ components:
             $ref: "#/components/schemas/DeadLetter"
     OutboxEventPage:
       type: object
+      required: [items]
       properties:
         items:
           type: array
@@ -4203,6 +4295,7 @@ components:
             $ref: "#/components/schemas/OutboxEvent"
     InboxEntryPage:
       type: object
+      required: [items]
       properties:
         items:
           type: array
@@ -4210,6 +4303,7 @@ components:
             $ref: "#/components/schemas/InboxEntry"
     MessageFailurePage:
       type: object
+      required: [items]
       properties:
         items:
           type: array
@@ -4217,6 +4311,7 @@ components:
             $ref: "#/components/schemas/MessageFailure"
     AuditEntryPage:
       type: object
+      required: [items]
       properties:
         items:
           type: array
@@ -4224,6 +4319,7 @@ components:
             $ref: "#/components/schemas/AuditEntry"
     IdempotencyRecordPage:
       type: object
+      required: [items]
       properties:
         items:
           type: array
@@ -4231,6 +4327,7 @@ components:
             $ref: "#/components/schemas/IdempotencyRecord"
     ApiKeyPage:
       type: object
+      required: [items]
       properties:
         items:
           type: array

@@ -116,7 +116,9 @@ public class OpenApiProblems implements OASFilter {
     Schema problem =
         OASFactory.createSchema()
             .addType(Schema.SchemaType.OBJECT)
-            .description("RFC 9457 problem details");
+            .description("RFC 9457 problem details")
+            .required(
+                List.of("type", "title", "status", "detail", "instance", "code", "retryable"));
     TEXT_MEMBERS.forEach(
         name ->
             problem.addProperty(name, OASFactory.createSchema().addType(Schema.SchemaType.STRING)));
@@ -132,6 +134,7 @@ public class OpenApiProblems implements OASFilter {
     Schema error = OASFactory.createSchema().addType(Schema.SchemaType.OBJECT);
     for (String name : List.of("field", "code", "detail")) {
       error.addProperty(name, OASFactory.createSchema().addType(Schema.SchemaType.STRING));
+      error.addRequired(name);
     }
     return error;
   }

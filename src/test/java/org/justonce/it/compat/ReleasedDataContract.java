@@ -25,6 +25,8 @@ import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.AppServer;
 import org.justonce.it.rig.EventSubscription;
+import org.justonce.it.rig.OpenApiDocument;
+import org.justonce.it.rig.OpenApiValidator;
 import org.justonce.it.rig.PaymentQueue;
 import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.ServerSetup;
@@ -223,6 +225,17 @@ abstract class ReleasedDataContract {
           .as(request.key())
           .isEqualTo(recorded.getJsonObject("answer"));
     }
+  }
+
+  /** A field that a replay lacks must not be required, or a generated client would reject it. */
+  @Test
+  void replaysAndStoredDataFitTheOpenApiDocument() {
+    OpenApiValidator validator = new OpenApiValidator(OpenApiDocument.of(server));
+    assertThat(Stream.of("answers", "seen").flatMap(section -> recorded(section).stream()))
+        .map(RecordedRequest::fromJson)
+        .filteredOn(request -> request.path().startsWith("/api/"))
+        .isNotEmpty()
+        .allSatisfy(request -> validator.assertValid(request.send(server)));
   }
 
   @Test

@@ -18,7 +18,11 @@ public record OpenApiDocument(JsonObject json) {
       Set.of("get", "post", "put", "delete", "patch", "head", "options", "trace");
 
   public static OpenApiDocument of(Site app) {
-    return new OpenApiDocument(app.as(null).get("/openapi?format=JSON").send().json());
+    return of(app.server());
+  }
+
+  public static OpenApiDocument of(AppServer server) {
+    return new OpenApiDocument(new Api(server, null).get("/openapi?format=JSON").send().json());
   }
 
   public List<JsonObject> operations() {
