@@ -10,6 +10,7 @@ info:
     and names them in the response header `Justonce-Ignored-Parameters`. Only the import of products rejects them.
     A boolean that a request's body leaves out is false, unless its description says otherwise. A response field is optional if it depends on
     the case, or if it is missing when a response that an earlier release stored is replayed.
+    The examples work on the development server: authorize with `demo-key-a`, or with `demo-key-ops` for products and admin operations.
   license:
     name: Apache-2.0
     identifier: Apache-2.0
@@ -74,6 +75,26 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/PlaceOrder"
+            examples:
+              products:
+                summary: Products from the stock
+                value:
+                  currency: EUR
+                  lines: [{sku: espresso-beans-1kg, quantity: 2}]
+                  metadata: {email: ada@example.com}
+              manualCapture:
+                summary: Hold the money, and capture it later
+                value:
+                  currency: EUR
+                  lines: [{sku: espresso-beans-1kg, quantity: 2}]
+                  capture: manual
+              invoice:
+                summary: An invoice that can be paid in parts
+                value:
+                  currency: EUR
+                  lines: [{name: Barista course, quantity: 1, unitPriceMinor: 12000}]
+                  dueAt: "2030-11-30T00:00:00Z"
+                  partialPayments: true
       responses:
         "201":
           description: The order. Its stock is reserved until `expiresAt`.
@@ -159,6 +180,10 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/PayOrder"
+            examples:
+              products:
+                summary: For an order from the example of products
+                value: {provider: bank, providerRef: transfer-1001, amountMinor: 2580, currency: EUR}
       responses:
         "201":
           description: The order has this payment now. It is paid, or waits for the next part.
@@ -189,6 +214,10 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/OpenPayment"
+            examples:
+              testProvider:
+                summary: At the test provider, which must be running
+                value: {provider: demo, returnUrl: "https://shop.example.com/thanks"}
       responses:
         "202":
           description: The payment is open at the provider, or already was.
@@ -225,6 +254,7 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/AskRefund"
+            example: {amountMinor: 1290, reason: one bag came back, returnLines: [{sku: espresso-beans-1kg, quantity: 1}]}
       responses:
         "200":
           description: The order already has a refund with this reference.
@@ -273,6 +303,10 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/ExtendOrder"
+            examples:
+              invoice:
+                summary: For an order from the example of an invoice
+                value: {dueAt: "2030-12-31T00:00:00Z"}
       responses:
         "200":
           description: The order has these dates, or already had.
@@ -299,6 +333,10 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/CaptureOrder"
+            examples:
+              part:
+                summary: A part of the money that is held
+                value: {amountMinor: 1290}
       responses:
         "202":
           description: The capture is recorded, and is sent next.
@@ -411,6 +449,7 @@ paths:
         content:
           text/csv:
             schema: {type: string, format: binary}
+            example: "sku,name,currency,priceMinor\npaper-filters,Paper filters,EUR,350\n"
           application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
             schema: {type: string, format: binary}
       responses:
@@ -475,14 +514,14 @@ paths:
             application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
               schema: {type: string, format: binary}
   /api/v1/products/{sku}:
-    parameters:
-      - $ref: "#/components/parameters/sku"
     get:
       operationId: readProduct
       tags: [products]
       summary: Read a product and its stock
       description: Any of the roles `orders`, `payments`, `payments-in`, `catalogue` and `ops`.
       x-problems: [product-not-found]
+      parameters:
+        - $ref: "#/components/parameters/sku"
       responses:
         "200":
           description: The product.
@@ -497,12 +536,15 @@ paths:
       description: >-
         Orders that were placed keep their price. A withdrawn product is sold again. Stock comes by stock movements. Role `catalogue` or `ops`.
       x-problems: [malformed-request, validation-failed, product-currency-in-use]
+      parameters:
+        - $ref: "#/components/parameters/skuToChange"
       requestBody:
         required: true
         content:
           application/json:
             schema:
               $ref: "#/components/schemas/PutProduct"
+            example: {name: Green tea 250 g, currency: EUR, priceMinor: 690}
       responses:
         "201":
           description: The new product.
@@ -526,6 +568,8 @@ paths:
       description: >-
         It cannot be ordered any more, but stays in the list. Orders that were placed are not affected. Role `catalogue` or `ops`.
       x-problems: [product-not-found]
+      parameters:
+        - $ref: "#/components/parameters/skuToChange"
       responses:
         "200":
           description: The product is withdrawn, or already was.
@@ -568,6 +612,7 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/MoveStock"
+            example: {quantity: 50, reference: delivery-1001}
       responses:
         "201":
           description: The movement.
@@ -595,6 +640,7 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/NewEndpoint"
+            example: {url: "http://127.0.0.1:8001/", events: [order.paid]}
       responses:
         "201":
           description: The endpoint. It hears of all that happens from now on.
@@ -656,6 +702,7 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/EndpointChange"
+            example: {events: [order.paid, order.refunded]}
       responses:
         "200":
           description: The endpoint as it is now.
@@ -689,6 +736,7 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/RotateEndpointSecret"
+            example: {overlap: PT1H}
       responses:
         "200":
           description: The endpoint.
@@ -778,6 +826,7 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/EventChoice"
+            example: {from: "2026-01-01T00:00:00Z"}
       responses:
         "202":
           description: The resend.
@@ -913,6 +962,7 @@ paths:
         in: path
         required: true
         schema: {type: string, format: date}
+        example: "2026-01-01"
     get:
       operationId: listMoneyOfDay
       tags: [admin payments]
@@ -981,6 +1031,7 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/RecordPayment"
+            example: {provider: bank, providerRef: transfer-1002, amountMinor: 2580, currency: EUR, reason: the transfer names no order}
       responses:
         "201":
           description: The payment is recorded.
@@ -1064,6 +1115,7 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/ResolvePayment"
+            example: {action: refund, note: sent back by bank transfer}
       responses:
         "200":
           description: The payment is resolved this way, or already was.
@@ -1112,6 +1164,7 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/MovePayment"
+            example: {reason: it is another customer's payment}
       responses:
         "200":
           description: The books are corrected, or already were.
@@ -1259,6 +1312,7 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/MarkOrderPaid"
+            example: {provider: bank, providerRef: transfer-1003, amountMinor: 2580, currency: EUR, reason: it is on the bank statement}
       responses:
         "201":
           description: The payment paid the order.
@@ -1301,6 +1355,7 @@ paths:
         in: path
         required: true
         schema: {type: string}
+        example: demo
     post:
       operationId: endPaymentAttempt
       tags: [admin orders]
@@ -1314,6 +1369,7 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/EndPaymentAttempt"
+            example: {attempt: 1, reason: the payment page does not load}
       responses:
         "200":
           description: This attempt is not under way any more.
@@ -1350,6 +1406,7 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/AskRefund"
+            example: {amountMinor: 500, reason: the parcel was late}
       responses:
         "200":
           description: The order already has a refund with this reference.
@@ -1385,6 +1442,7 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/Reason"
+            example: {reason: the customer asked for it}
       responses:
         "200":
           description: The order is cancelled, or already was.
@@ -1417,6 +1475,7 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/CaptureOrderOfAnyTenant"
+            example: {reason: the parcel was shipped}
       responses:
         "200":
           description: The capture is recorded, or already was.
@@ -1450,6 +1509,7 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/WriteOffOrder"
+            example: {uncollectable: true, reason: the customer is insolvent}
       responses:
         "200":
           description: The books are corrected, or already were.
@@ -1620,6 +1680,7 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/EndRefund"
+            example: {outcome: done, note: sent back by bank transfer}
       responses:
         "200":
           description: The refund has ended like this, now or before.
@@ -1934,6 +1995,7 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/SwitchEndpoint"
+            example: {enabled: true, reason: the shop is back}
       responses:
         "200":
           description: The endpoint as it is now.
@@ -2004,6 +2066,7 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/AskResend"
+            example: {topic: true, from: "2026-01-01T00:00:00Z", reason: a subscriber lost its events}
       responses:
         "202":
           description: The resend.
@@ -2129,6 +2192,7 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/SetFailFast"
+            example: {mode: automatic, reason: the maintenance is over}
       responses:
         "200":
           description: The switch is set.
@@ -2288,6 +2352,7 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/ExpireIdempotencyRecord"
+            example: {reason: the shop used the key by mistake}
       responses:
         "200":
           description: The key can be used again.
@@ -2351,6 +2416,7 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/CreateApiKey"
+            example: {client: web-shop, tenant: acme, roles: [orders, payments], reason: a new shop}
       responses:
         "201":
           description: The key is valid from now on.
@@ -2415,6 +2481,7 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/RotateApiKey"
+            example: {overlap: PT1H, reason: the yearly rotation}
       responses:
         "201":
           description: The new key.
@@ -2432,6 +2499,7 @@ paths:
         in: path
         required: true
         schema: {type: string, pattern: "^[a-z0-9-]{1,32}$"}
+        example: demo
     post:
       operationId: receiveCallback
       tags: [callbacks]
@@ -2463,6 +2531,9 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/PaymentEvent"
+            example:
+              type: payment.settled
+              data: {orderId: 018f0000-0000-7000-8000-000000000001, providerRef: charge-1001, amountMinor: 2580, currency: EUR}
       responses:
         "200":
           description: The event was received. Do not send it again.
@@ -2520,6 +2591,15 @@ components:
         encoded.
       required: true
       schema: {type: string}
+      example: espresso-beans-1kg
+    # Its example is another product, so that trying to change or withdraw one does not break the examples of orders.
+    skuToChange:
+      name: sku
+      in: path
+      description: Percent-encoded, also `/`, and with the same limits as when a product is read.
+      required: true
+      schema: {type: string}
+      example: green-tea-250g
     shopReference:
       name: reference
       in: query
@@ -2603,12 +2683,14 @@ components:
         application/json:
           schema:
             $ref: "#/components/schemas/OptionalReason"
+          example: {reason: see ticket 4711}
     Reason:
       required: true
       content:
         application/json:
           schema:
             $ref: "#/components/schemas/Reason"
+          example: {reason: see ticket 4711}
   schemas:
     Product:
       type: object
@@ -3342,6 +3424,7 @@ components:
     Currency:
       type: string
       pattern: "^[A-Z]{3}$"
+      examples: [EUR]
       description: >-
         ISO 4217 code of a currency with minor units, for example `EUR`. Withdrawn currencies are accepted; `XXX`, `XTS`, metals and units of
         account are not.

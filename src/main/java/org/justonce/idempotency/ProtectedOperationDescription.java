@@ -68,17 +68,15 @@ public class ProtectedOperationDescription implements OpenApiContribution {
   }
 
   private void describe(Operation operation, ProtectedOperation its) {
+    // The key has no example, because a tool would send that one key with every request.
     for (String name : keyHeader.names()) {
       operation.addParameter(
           header(
                   name,
-                  "idempotency key: 1 to 255 visible ASCII characters, with or without quotes; use"
-                      + " the same key for all retries of a request")
+                  "idempotency key: 1 to 255 visible ASCII characters, with or without quotes, such as"
+                      + " a new UUID; use the same key for all retries of a request")
               .required(operations.demandsKey(its) && keyHeader.names().size() == 1)
-              .schema(
-                  OASFactory.createSchema()
-                      .addType(Schema.SchemaType.STRING)
-                      .addExample("8e03978e-40d5-43e8-bc93-6894a57f9324")));
+              .schema(OASFactory.createSchema().addType(Schema.SchemaType.STRING)));
     }
     operation.addParameter(
         header(
