@@ -202,103 +202,49 @@ components:
       correlationId: {location: "$message.header#/JMSCorrelationID"}
     OrderPlaced:
       headers: {$ref: "#/components/schemas/EventHeaders"}
-      payload:
-        allOf: [{$ref: "#/components/schemas/Event"}]
-        properties:
-          type: {enum: [order.placed]}
-          data: {$ref: "#/components/schemas/OrderData"}
+      payload: {$ref: "openapi.yaml#/components/schemas/OrderPlacedEvent"}
     OrderPaid:
       headers: {$ref: "#/components/schemas/EventHeaders"}
-      payload:
-        allOf: [{$ref: "#/components/schemas/Event"}]
-        properties:
-          type: {enum: [order.paid]}
-          data: {$ref: "#/components/schemas/PaidOrderData"}
+      payload: {$ref: "openapi.yaml#/components/schemas/OrderPaidEvent"}
     OrderCancelled:
       headers: {$ref: "#/components/schemas/EventHeaders"}
-      payload:
-        allOf: [{$ref: "#/components/schemas/Event"}]
-        properties:
-          type: {enum: [order.cancelled]}
-          data: {$ref: "#/components/schemas/OrderData"}
+      payload: {$ref: "openapi.yaml#/components/schemas/OrderCancelledEvent"}
     OrderExpired:
       headers: {$ref: "#/components/schemas/EventHeaders"}
-      payload:
-        allOf: [{$ref: "#/components/schemas/Event"}]
-        properties:
-          type: {enum: [order.expired]}
-          data: {$ref: "#/components/schemas/OrderData"}
+      payload: {$ref: "openapi.yaml#/components/schemas/OrderExpiredEvent"}
     OrderRefunded:
       headers: {$ref: "#/components/schemas/EventHeaders"}
-      payload:
-        allOf: [{$ref: "#/components/schemas/Event"}]
-        properties:
-          type: {enum: [order.refunded]}
-          data: {$ref: "#/components/schemas/RefundData"}
+      payload: {$ref: "openapi.yaml#/components/schemas/OrderRefundedEvent"}
     OrderRefundFailed:
       headers: {$ref: "#/components/schemas/EventHeaders"}
-      payload:
-        allOf: [{$ref: "#/components/schemas/Event"}]
-        properties:
-          type: {enum: [order.refund-failed]}
-          data: {$ref: "#/components/schemas/RefundData"}
+      payload: {$ref: "openapi.yaml#/components/schemas/OrderRefundFailedEvent"}
     OrderDisputed:
       headers: {$ref: "#/components/schemas/EventHeaders"}
-      payload:
-        allOf: [{$ref: "#/components/schemas/Event"}]
-        properties:
-          type: {enum: [order.disputed]}
-          data: {$ref: "#/components/schemas/DisputeData"}
+      payload: {$ref: "openapi.yaml#/components/schemas/OrderDisputedEvent"}
     OrderDisputeWon:
       headers: {$ref: "#/components/schemas/EventHeaders"}
-      payload:
-        allOf: [{$ref: "#/components/schemas/Event"}]
-        properties:
-          type: {enum: [order.dispute-won]}
-          data: {$ref: "#/components/schemas/DisputeData"}
+      payload: {$ref: "openapi.yaml#/components/schemas/OrderDisputeWonEvent"}
     OrderDisputeLost:
       headers: {$ref: "#/components/schemas/EventHeaders"}
-      payload:
-        allOf: [{$ref: "#/components/schemas/Event"}]
-        properties:
-          type: {enum: [order.dispute-lost]}
-          data: {$ref: "#/components/schemas/DisputeData"}
+      payload: {$ref: "openapi.yaml#/components/schemas/OrderDisputeLostEvent"}
     OrderAuthorized:
       headers: {$ref: "#/components/schemas/EventHeaders"}
-      payload:
-        allOf: [{$ref: "#/components/schemas/Event"}]
-        properties:
-          type: {enum: [order.authorized]}
-          data: {$ref: "#/components/schemas/AuthorizationData"}
+      payload: {$ref: "openapi.yaml#/components/schemas/OrderAuthorizedEvent"}
     OrderAuthorizationEnded:
       headers: {$ref: "#/components/schemas/EventHeaders"}
-      payload:
-        allOf: [{$ref: "#/components/schemas/Event"}]
-        properties:
-          type: {enum: [order.authorization-ended]}
-          data: {$ref: "#/components/schemas/AuthorizationData"}
+      payload: {$ref: "openapi.yaml#/components/schemas/OrderAuthorizationEndedEvent"}
     OrderCaptureFailed:
       headers: {$ref: "#/components/schemas/EventHeaders"}
-      payload:
-        allOf: [{$ref: "#/components/schemas/Event"}]
-        properties:
-          type: {enum: [order.capture-failed]}
-          data: {$ref: "#/components/schemas/FailedCaptureData"}
+      payload: {$ref: "openapi.yaml#/components/schemas/OrderCaptureFailedEvent"}
     OrderOverdue:
       headers: {$ref: "#/components/schemas/EventHeaders"}
-      payload:
-        allOf: [{$ref: "#/components/schemas/Event"}]
-        properties:
-          type: {enum: [order.overdue]}
-          data: {$ref: "#/components/schemas/OverdueData"}
+      payload: {$ref: "openapi.yaml#/components/schemas/OrderOverdueEvent"}
   schemas:
     Amount: {type: integer, format: int64, minimum: 0}
-    Currency: {type: string, pattern: "^[A-Z]{3}$"}
     Time: {type: string, format: date-time}
     Name: {type: string, minLength: 1, maxLength: 64}
     Reference: {type: string, minLength: 1, maxLength: 255}
     Provider: {type: string, pattern: "^[a-z0-9-]{1,32}$"}
-    OrderStatus: {type: string, enum: [INVENTORY_RESERVED, PAID, CANCELLED, EXPIRED]}
     RequestHeaders:
       type: object
       properties:
@@ -348,7 +294,7 @@ components:
         orderId: {type: string}
         providerRef: {$ref: "#/components/schemas/Reference"}
         amountMinor: {type: integer, format: int64, minimum: 1}
-        currency: {$ref: "#/components/schemas/Currency"}
+        currency: {$ref: "openapi.yaml#/components/schemas/Currency"}
     SettledPayment:
       allOf: [{$ref: "#/components/schemas/ReportedMoney"}]
       required: [orderId]
@@ -389,7 +335,7 @@ components:
       properties:
         tenant: {$ref: "#/components/schemas/Name"}
         reference: {$ref: "#/components/schemas/Name"}
-        currency: {$ref: "#/components/schemas/Currency"}
+        currency: {$ref: "openapi.yaml#/components/schemas/Currency"}
         lines:
           type: array
           minItems: 1
@@ -426,9 +372,9 @@ components:
       required: [id, status, reference, currency, totalMinor, lines, createdAt, expiresAt]
       properties:
         id: {type: string, format: uuid}
-        status: {$ref: "#/components/schemas/OrderStatus"}
+        status: {$ref: "openapi.yaml#/components/schemas/OrderStatus"}
         reference: {type: [string, "null"], description: null only for an order that was placed by HTTP without one}
-        currency: {$ref: "#/components/schemas/Currency"}
+        currency: {$ref: "openapi.yaml#/components/schemas/Currency"}
         totalMinor: {$ref: "#/components/schemas/Amount"}
         lines:
           type: array
@@ -474,74 +420,3 @@ components:
               field: {type: string}
               code: {type: string}
               detail: {type: string}
-    Event:
-      type: object
-      description: the fields of data that are not required are missing only in events that an earlier release wrote, or where said
-      required: [id, type, timestamp, sequence, data]
-      properties:
-        id: {type: string, format: uuid, description: "the same if it arrives twice, or if its fact is booked again after a restore"}
-        timestamp: {$ref: "#/components/schemas/Time"}
-        sequence: {type: integer, minimum: 1}
-    OrderData:
-      type: object
-      required: [orderId, status, totalMinor, currency]
-      properties:
-        orderId: {type: string, format: uuid}
-        status: {$ref: "#/components/schemas/OrderStatus"}
-        totalMinor: {$ref: "#/components/schemas/Amount"}
-        currency: {$ref: "#/components/schemas/Currency"}
-        tenant: {$ref: "#/components/schemas/Name"}
-        reference: {type: string, description: missing if the order has none}
-        writtenOffMinor: {type: integer, format: int64, description: only if the order has ended as uncollectable}
-    PaidOrderData:
-      allOf: [{$ref: "#/components/schemas/OrderData"}]
-      properties:
-        paidMinor: {$ref: "#/components/schemas/Amount"}
-        refundedMinor: {$ref: "#/components/schemas/Amount"}
-        disputedMinor: {$ref: "#/components/schemas/Amount"}
-    ReturnedMoneyData:
-      allOf: [{$ref: "#/components/schemas/PaidOrderData"}]
-      required: [refundedMinor, disputedMinor]
-      properties:
-        amountMinor: {$ref: "#/components/schemas/Amount"}
-        provider: {$ref: "#/components/schemas/Provider"}
-        providerRef: {$ref: "#/components/schemas/Reference"}
-        reason: {type: [string, "null"]}
-    RefundData:
-      allOf: [{$ref: "#/components/schemas/ReturnedMoneyData"}]
-      properties:
-        refundId: {type: [string, "null"], description: null unless it was requested here}
-        refundRef: {type: [string, "null"]}
-    DisputeData:
-      allOf: [{$ref: "#/components/schemas/ReturnedMoneyData"}]
-      properties:
-        disputeRef: {$ref: "#/components/schemas/Reference"}
-    AuthorizationData:
-      allOf: [{$ref: "#/components/schemas/OrderData"}]
-      required: [authorization]
-      properties:
-        authorization:
-          type: object
-          required: [status, amountMinor, provider, providerRef]
-          properties:
-            status: {type: string, enum: [HELD, CAPTURING, CAPTURED, RELEASING, RELEASED, LAPSED]}
-            amountMinor: {$ref: "#/components/schemas/Amount"}
-            captureBefore: {type: [string, "null"], format: date-time}
-            provider: {$ref: "#/components/schemas/Provider"}
-            providerRef: {$ref: "#/components/schemas/Reference"}
-            captureMinor: {type: [integer, "null"], format: int64}
-            reason: {type: [string, "null"]}
-    FailedCaptureData:
-      allOf: [{$ref: "#/components/schemas/AuthorizationData"}]
-      required: [attempt, amountMinor, reason]
-      properties:
-        attempt: {type: integer, minimum: 1, description: counts the failed captures of this hold}
-        amountMinor: {$ref: "#/components/schemas/Amount"}
-        reason: {$ref: "#/components/schemas/Name"}
-    OverdueData:
-      allOf: [{$ref: "#/components/schemas/OrderData"}]
-      required: [dueAt, paidMinor, dueMinor]
-      properties:
-        dueAt: {$ref: "#/components/schemas/Time"}
-        paidMinor: {$ref: "#/components/schemas/Amount"}
-        dueMinor: {$ref: "#/components/schemas/Amount"}

@@ -35,6 +35,8 @@ tags:
     description: For payment providers, which report what happened to a payment.
   - name: webhook endpoints
     description: Events of your orders, sent to your URL.
+  - name: events
+    description: What Justonce posts to your webhook endpoint, signed as Standard Webhooks 1.0 describes. An event can arrive twice.
   - name: admin orders
     description: Orders of all tenants.
   - name: admin payments
@@ -2541,6 +2543,273 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/CallbackOutcome"
+webhooks:
+  order.placed:
+    post:
+      operationId: onOrderPlaced
+      tags: [events]
+      summary: An order was placed
+      security: []
+      parameters:
+        - $ref: "#/components/parameters/eventId"
+        - $ref: "#/components/parameters/eventTimestamp"
+        - $ref: "#/components/parameters/eventSignature"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/OrderPlacedEvent"
+      responses:
+        "2XX":
+          $ref: "#/components/responses/EventAccepted"
+  order.paid:
+    post:
+      operationId: onOrderPaid
+      tags: [events]
+      summary: An order was paid
+      security: []
+      parameters:
+        - $ref: "#/components/parameters/eventId"
+        - $ref: "#/components/parameters/eventTimestamp"
+        - $ref: "#/components/parameters/eventSignature"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/OrderPaidEvent"
+      responses:
+        "2XX":
+          $ref: "#/components/responses/EventAccepted"
+  order.cancelled:
+    post:
+      operationId: onOrderCancelled
+      tags: [events]
+      summary: An order was cancelled
+      security: []
+      parameters:
+        - $ref: "#/components/parameters/eventId"
+        - $ref: "#/components/parameters/eventTimestamp"
+        - $ref: "#/components/parameters/eventSignature"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/OrderCancelledEvent"
+      responses:
+        "2XX":
+          $ref: "#/components/responses/EventAccepted"
+  order.expired:
+    post:
+      operationId: onOrderExpired
+      tags: [events]
+      summary: An order has expired unpaid
+      security: []
+      parameters:
+        - $ref: "#/components/parameters/eventId"
+        - $ref: "#/components/parameters/eventTimestamp"
+        - $ref: "#/components/parameters/eventSignature"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/OrderExpiredEvent"
+      responses:
+        "2XX":
+          $ref: "#/components/responses/EventAccepted"
+  order.refunded:
+    post:
+      operationId: onOrderRefunded
+      tags: [events]
+      summary: A refund was made
+      security: []
+      parameters:
+        - $ref: "#/components/parameters/eventId"
+        - $ref: "#/components/parameters/eventTimestamp"
+        - $ref: "#/components/parameters/eventSignature"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/OrderRefundedEvent"
+      responses:
+        "2XX":
+          $ref: "#/components/responses/EventAccepted"
+  order.refund-failed:
+    post:
+      operationId: onOrderRefundFailed
+      tags: [events]
+      summary: A refund has failed
+      security: []
+      parameters:
+        - $ref: "#/components/parameters/eventId"
+        - $ref: "#/components/parameters/eventTimestamp"
+        - $ref: "#/components/parameters/eventSignature"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/OrderRefundFailedEvent"
+      responses:
+        "2XX":
+          $ref: "#/components/responses/EventAccepted"
+  order.disputed:
+    post:
+      operationId: onOrderDisputed
+      tags: [events]
+      summary: A dispute was opened
+      security: []
+      parameters:
+        - $ref: "#/components/parameters/eventId"
+        - $ref: "#/components/parameters/eventTimestamp"
+        - $ref: "#/components/parameters/eventSignature"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/OrderDisputedEvent"
+      responses:
+        "2XX":
+          $ref: "#/components/responses/EventAccepted"
+  order.dispute-won:
+    post:
+      operationId: onOrderDisputeWon
+      tags: [events]
+      summary: A dispute was won
+      security: []
+      parameters:
+        - $ref: "#/components/parameters/eventId"
+        - $ref: "#/components/parameters/eventTimestamp"
+        - $ref: "#/components/parameters/eventSignature"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/OrderDisputeWonEvent"
+      responses:
+        "2XX":
+          $ref: "#/components/responses/EventAccepted"
+  order.dispute-lost:
+    post:
+      operationId: onOrderDisputeLost
+      tags: [events]
+      summary: A dispute was lost
+      security: []
+      parameters:
+        - $ref: "#/components/parameters/eventId"
+        - $ref: "#/components/parameters/eventTimestamp"
+        - $ref: "#/components/parameters/eventSignature"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/OrderDisputeLostEvent"
+      responses:
+        "2XX":
+          $ref: "#/components/responses/EventAccepted"
+  order.authorized:
+    post:
+      operationId: onOrderAuthorized
+      tags: [events]
+      summary: Money is held for an order
+      security: []
+      parameters:
+        - $ref: "#/components/parameters/eventId"
+        - $ref: "#/components/parameters/eventTimestamp"
+        - $ref: "#/components/parameters/eventSignature"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/OrderAuthorizedEvent"
+      responses:
+        "2XX":
+          $ref: "#/components/responses/EventAccepted"
+  order.authorization-ended:
+    post:
+      operationId: onOrderAuthorizationEnded
+      tags: [events]
+      summary: A hold has ended without a capture
+      security: []
+      parameters:
+        - $ref: "#/components/parameters/eventId"
+        - $ref: "#/components/parameters/eventTimestamp"
+        - $ref: "#/components/parameters/eventSignature"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/OrderAuthorizationEndedEvent"
+      responses:
+        "2XX":
+          $ref: "#/components/responses/EventAccepted"
+  order.capture-failed:
+    post:
+      operationId: onOrderCaptureFailed
+      tags: [events]
+      summary: A capture has failed
+      security: []
+      parameters:
+        - $ref: "#/components/parameters/eventId"
+        - $ref: "#/components/parameters/eventTimestamp"
+        - $ref: "#/components/parameters/eventSignature"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/OrderCaptureFailedEvent"
+      responses:
+        "2XX":
+          $ref: "#/components/responses/EventAccepted"
+  order.overdue:
+    post:
+      operationId: onOrderOverdue
+      tags: [events]
+      summary: An invoice is unpaid after its due date
+      security: []
+      parameters:
+        - $ref: "#/components/parameters/eventId"
+        - $ref: "#/components/parameters/eventTimestamp"
+        - $ref: "#/components/parameters/eventSignature"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/OrderOverdueEvent"
+      responses:
+        "2XX":
+          $ref: "#/components/responses/EventAccepted"
+  endpoint.test:
+    post:
+      operationId: onEndpointTest
+      tags: [events]
+      summary: A test event was requested
+      security: []
+      parameters:
+        - $ref: "#/components/parameters/eventId"
+        - $ref: "#/components/parameters/eventTimestamp"
+        - $ref: "#/components/parameters/eventSignature"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/EndpointTestEvent"
+      responses:
+        "2XX":
+          $ref: "#/components/responses/EventAccepted"
 components:
   headers:
     Link:
@@ -2676,6 +2945,27 @@ components:
       required: true
       description: opaque, from the list
       schema: {type: string, pattern: "^[A-Za-z0-9_-]+$"}
+    eventId:
+      name: webhook-id
+      in: header
+      required: true
+      description: the event's `id`
+      schema: {type: string}
+    eventTimestamp:
+      name: webhook-timestamp
+      in: header
+      required: true
+      description: when this delivery was sent, in seconds since 1970-01-01
+      schema: {type: string}
+    eventSignature:
+      name: webhook-signature
+      in: header
+      required: true
+      description: "one or more signatures, separated by spaces: `v1,` and the base64 of the HMAC-SHA256 of `id.timestamp.body`"
+      schema: {type: string}
+  responses:
+    EventAccepted:
+      description: The event is accepted. 410 switches the endpoint off, and any other status is a failed attempt.
   requestBodies:
     OptionalReason:
       required: false
@@ -3418,25 +3708,10 @@ components:
     PaymentStatus:
       type: string
       enum: [APPLIED, UNAPPLIED, REFUNDED, DISMISSED]
-    OrderStatus:
-      type: string
-      enum: [INVENTORY_RESERVED, PAID, CANCELLED, EXPIRED]
-    Currency:
-      type: string
-      pattern: "^[A-Z]{3}$"
-      examples: [EUR]
-      description: >-
-        ISO 4217 code of a currency with minor units, for example `EUR`. Withdrawn currencies are accepted; `XXX`, `XTS`, metals and units of
-        account are not.
     Text:
       type: string
       minLength: 1
       description: no control characters, no space at the start or end
-    Money:
-      type: integer
-      format: int64
-      minimum: 1
-      description: minor units of the currency
     PlaceOrder:
       type: object
       additionalProperties: false
@@ -3489,18 +3764,6 @@ components:
         amountMinor:
           $ref: "#/components/schemas/Money"
         reason: {type: string, minLength: 1, maxLength: 1024}
-    PaymentAuthorization:
-      type: object
-      required: [status, amountMinor, captureBefore, provider, providerRef, captureMinor, reason]
-      properties:
-        status: {type: string, enum: [HELD, CAPTURING, CAPTURED, RELEASING, RELEASED, LAPSED]}
-        amountMinor:
-          $ref: "#/components/schemas/Money"
-        captureBefore: {type: [string, "null"], format: date-time, description: when the hold lapses; null if the provider has not said}
-        provider: {type: string}
-        providerRef: {type: string}
-        captureMinor: {type: [integer, "null"], format: int64, description: "what is being captured, or was"}
-        reason: {type: [string, "null"], description: "a code: why the last capture failed, or why the hold is released or has ended, such as `cancelled`, `expired`, `order-ended` or `amount-mismatch`"}
     PayOrder:
       type: object
       additionalProperties: false
@@ -4420,3 +4683,240 @@ components:
       type: string
       enum: [API, CALLBACK, QUEUE, OPERATOR]
       description: how a payment arrived
+    EndpointTestEvent:
+      allOf:
+        - $ref: "#/components/schemas/Event"
+      type: object
+      required: [type, data]
+      properties:
+        type: {type: string, enum: [endpoint.test]}
+        data:
+          $ref: "#/components/schemas/EndpointTestData"
+    EndpointTestData:
+      type: object
+      required: [endpointId]
+      properties:
+        endpointId: {type: string, format: uuid}
+    # Shared with asyncapi.yaml: the schemas from here to the end are served in both documents, so they refer only to each other.
+    OrderStatus:
+      type: string
+      enum: [INVENTORY_RESERVED, PAID, CANCELLED, EXPIRED]
+    Currency:
+      type: string
+      pattern: "^[A-Z]{3}$"
+      examples: [EUR]
+      description: >-
+        ISO 4217 code of a currency with minor units, for example `EUR`. Withdrawn currencies are accepted; `XXX`, `XTS`, metals and units of
+        account are not.
+    Money:
+      type: integer
+      format: int64
+      minimum: 1
+      description: minor units of the currency
+    PaymentAuthorization:
+      type: object
+      required: [status, amountMinor, captureBefore, provider, providerRef, captureMinor, reason]
+      properties:
+        status: {type: string, enum: [HELD, CAPTURING, CAPTURED, RELEASING, RELEASED, LAPSED]}
+        amountMinor:
+          $ref: "#/components/schemas/Money"
+        captureBefore: {type: [string, "null"], format: date-time, description: when the hold lapses; null if the provider has not said}
+        provider: {type: string}
+        providerRef: {type: string}
+        captureMinor: {type: [integer, "null"], format: int64, description: "what is being captured, or was"}
+        reason: {type: [string, "null"], description: "a code: why the last capture failed, or why the hold is released or has ended, such as `cancelled`, `expired`, `order-ended` or `amount-mismatch`"}
+    Event:
+      type: object
+      description: the fields of data that are not required are missing only in events that an earlier release wrote, or where said
+      required: [id, timestamp, sequence]
+      properties:
+        id: {type: string, format: uuid, description: "the same if it arrives twice, or if its fact is booked again after a restore"}
+        timestamp: {type: string, format: date-time}
+        sequence: {type: integer, minimum: 1}
+    OrderData:
+      type: object
+      required: [orderId, status, totalMinor, currency]
+      properties:
+        orderId: {type: string, format: uuid}
+        status:
+          $ref: "#/components/schemas/OrderStatus"
+        totalMinor: {type: integer, format: int64, minimum: 0}
+        currency:
+          $ref: "#/components/schemas/Currency"
+        tenant: {type: string, minLength: 1, maxLength: 64}
+        reference: {type: string, description: missing if the order has none}
+        writtenOffMinor: {type: integer, format: int64, description: only if the order has ended as uncollectable}
+    PaidOrderData:
+      allOf:
+        - $ref: "#/components/schemas/OrderData"
+      type: object
+      properties:
+        paidMinor: {type: integer, format: int64, minimum: 0}
+        refundedMinor: {type: integer, format: int64, minimum: 0}
+        disputedMinor: {type: integer, format: int64, minimum: 0}
+    ReturnedMoneyData:
+      allOf:
+        - $ref: "#/components/schemas/PaidOrderData"
+      type: object
+      required: [refundedMinor, disputedMinor]
+      properties:
+        amountMinor: {type: integer, format: int64, minimum: 0}
+        provider: {type: string, pattern: "^[a-z0-9-]{1,32}$"}
+        providerRef: {type: string, minLength: 1, maxLength: 255}
+        reason: {type: [string, "null"]}
+    RefundData:
+      allOf:
+        - $ref: "#/components/schemas/ReturnedMoneyData"
+      type: object
+      properties:
+        refundId: {type: [string, "null"], description: null unless it was requested here}
+        refundRef: {type: [string, "null"]}
+    DisputeData:
+      allOf:
+        - $ref: "#/components/schemas/ReturnedMoneyData"
+      type: object
+      properties:
+        disputeRef: {type: string, minLength: 1, maxLength: 255}
+    AuthorizationData:
+      allOf:
+        - $ref: "#/components/schemas/OrderData"
+      type: object
+      required: [authorization]
+      properties:
+        authorization:
+          $ref: "#/components/schemas/PaymentAuthorization"
+    FailedCaptureData:
+      allOf:
+        - $ref: "#/components/schemas/AuthorizationData"
+      type: object
+      required: [attempt, amountMinor, reason]
+      properties:
+        attempt: {type: integer, minimum: 1, description: counts the failed captures of this hold}
+        amountMinor: {type: integer, format: int64, minimum: 0}
+        reason: {type: string, minLength: 1, maxLength: 64}
+    OverdueData:
+      allOf:
+        - $ref: "#/components/schemas/OrderData"
+      type: object
+      required: [dueAt, paidMinor, dueMinor]
+      properties:
+        dueAt: {type: string, format: date-time}
+        paidMinor: {type: integer, format: int64, minimum: 0}
+        dueMinor: {type: integer, format: int64, minimum: 0}
+    OrderPlacedEvent:
+      allOf:
+        - $ref: "#/components/schemas/Event"
+      type: object
+      required: [type, data]
+      properties:
+        type: {type: string, enum: [order.placed]}
+        data:
+          $ref: "#/components/schemas/OrderData"
+    OrderPaidEvent:
+      allOf:
+        - $ref: "#/components/schemas/Event"
+      type: object
+      required: [type, data]
+      properties:
+        type: {type: string, enum: [order.paid]}
+        data:
+          $ref: "#/components/schemas/PaidOrderData"
+    OrderCancelledEvent:
+      allOf:
+        - $ref: "#/components/schemas/Event"
+      type: object
+      required: [type, data]
+      properties:
+        type: {type: string, enum: [order.cancelled]}
+        data:
+          $ref: "#/components/schemas/OrderData"
+    OrderExpiredEvent:
+      allOf:
+        - $ref: "#/components/schemas/Event"
+      type: object
+      required: [type, data]
+      properties:
+        type: {type: string, enum: [order.expired]}
+        data:
+          $ref: "#/components/schemas/OrderData"
+    OrderRefundedEvent:
+      allOf:
+        - $ref: "#/components/schemas/Event"
+      type: object
+      required: [type, data]
+      properties:
+        type: {type: string, enum: [order.refunded]}
+        data:
+          $ref: "#/components/schemas/RefundData"
+    OrderRefundFailedEvent:
+      allOf:
+        - $ref: "#/components/schemas/Event"
+      type: object
+      required: [type, data]
+      properties:
+        type: {type: string, enum: [order.refund-failed]}
+        data:
+          $ref: "#/components/schemas/RefundData"
+    OrderDisputedEvent:
+      allOf:
+        - $ref: "#/components/schemas/Event"
+      type: object
+      required: [type, data]
+      properties:
+        type: {type: string, enum: [order.disputed]}
+        data:
+          $ref: "#/components/schemas/DisputeData"
+    OrderDisputeWonEvent:
+      allOf:
+        - $ref: "#/components/schemas/Event"
+      type: object
+      required: [type, data]
+      properties:
+        type: {type: string, enum: [order.dispute-won]}
+        data:
+          $ref: "#/components/schemas/DisputeData"
+    OrderDisputeLostEvent:
+      allOf:
+        - $ref: "#/components/schemas/Event"
+      type: object
+      required: [type, data]
+      properties:
+        type: {type: string, enum: [order.dispute-lost]}
+        data:
+          $ref: "#/components/schemas/DisputeData"
+    OrderAuthorizedEvent:
+      allOf:
+        - $ref: "#/components/schemas/Event"
+      type: object
+      required: [type, data]
+      properties:
+        type: {type: string, enum: [order.authorized]}
+        data:
+          $ref: "#/components/schemas/AuthorizationData"
+    OrderAuthorizationEndedEvent:
+      allOf:
+        - $ref: "#/components/schemas/Event"
+      type: object
+      required: [type, data]
+      properties:
+        type: {type: string, enum: [order.authorization-ended]}
+        data:
+          $ref: "#/components/schemas/AuthorizationData"
+    OrderCaptureFailedEvent:
+      allOf:
+        - $ref: "#/components/schemas/Event"
+      type: object
+      required: [type, data]
+      properties:
+        type: {type: string, enum: [order.capture-failed]}
+        data:
+          $ref: "#/components/schemas/FailedCaptureData"
+    OrderOverdueEvent:
+      allOf:
+        - $ref: "#/components/schemas/Event"
+      type: object
+      required: [type, data]
+      properties:
+        type: {type: string, enum: [order.overdue]}
+        data:
+          $ref: "#/components/schemas/OverdueData"

@@ -25,7 +25,7 @@ class IntegerFormatsTest {
   private static final Pattern INT32_PATH =
       Pattern.compile(
           """
-          .*(Line|/lines/items)/properties/quantity
+          .*(Line|/lines/items)/properties/(quantity|returnedQuantity)
           |.*/properties/(status|sequence|priority|attempt|tries|times|deliveryCount|redriven
             |durationMs|bodyBytes|payloadBytes|textLength|unreadable
             |row|headerRow|rowsRead|rowsApplied|made|changed|unchanged|wrong|skipped)""",
@@ -55,7 +55,7 @@ class IntegerFormatsTest {
   void everyAmountAndStockCountIsInt64(String document) throws IOException {
     assertThat(nodes(document))
         .filteredOn(node -> AMOUNT_OR_STOCK.matcher(node.path()).matches())
-        .hasSizeGreaterThan(10)
+        .hasSizeGreaterThan(5)
         .filteredOn(node -> !node.isInt64())
         .extracting(Node::path)
         .isEmpty();
@@ -100,7 +100,8 @@ class IntegerFormatsTest {
           .findFirst()
           .orElseThrow();
     }
-    if (!(object.get("$ref") instanceof String reference)) {
+    // A schema in the other document is checked there.
+    if (!(object.get("$ref") instanceof String reference) || !reference.startsWith("#")) {
       return object;
     }
     Map<?, ?> target = document;

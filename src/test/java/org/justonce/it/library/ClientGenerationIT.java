@@ -8,11 +8,14 @@ import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.justonce.it.rig.OpenApiDocument;
 import org.justonce.it.rig.TestBed;
+import org.justonce.order.event.WebhookEventQueue;
 
 /** Tests that the OpenAPI document is short and gives code generators good names. */
 class ClientGenerationIT {
@@ -26,8 +29,15 @@ class ClientGenerationIT {
     this.document = OpenApiDocument.of(bed.onPostgres());
   }
 
+  private List<JsonObject> operationsAndWebhooks() {
+    Stream<JsonObject> webhooks =
+        document.json().getJsonObject("webhooks").values().stream()
+            .map(webhook -> webhook.asJsonObject().getJsonObject("post"));
+    return Stream.concat(document.operations().stream(), webhooks).toList();
+  }
+
   private List<String> operationFieldValues(String field) {
-    return document.operations().stream()
+    return operationsAndWebhooks().stream()
         .map(operation -> operation.getString(field, "none"))
         .toList();
   }
@@ -36,7 +46,7 @@ class ClientGenerationIT {
   @Test
   void theDocumentIsShort() {
     assertThat(document.json().toString())
-        .hasSizeLessThan(MAX_LENGTH_PER_OPERATION * document.operations().size());
+        .hasSizeLessThan(MAX_LENGTH_PER_OPERATION * operationsAndWebhooks().size());
   }
 
   @Test
@@ -52,7 +62,7 @@ class ClientGenerationIT {
   @Test
   void eachOperationHasOneTagAndEachTagADescription() {
     Set<String> usedTags = new TreeSet<>();
-    for (JsonObject operation : document.operations()) {
+    for (JsonObject operation : operationsAndWebhooks()) {
       assertThat(operation.getJsonArray("tags")).as(operation.getString("operationId")).hasSize(1);
       usedTags.add(operation.getJsonArray("tags").getString(0));
     }
@@ -61,6 +71,43 @@ class ClientGenerationIT {
         .extracting(tag -> tag.getString("name"))
         .containsExactlyInAnyOrderElementsOf(usedTags)
         .contains("orders", "payments", "payment requests", "callbacks");
+  }
+
+  @Test
+  void eachTypeOfEventIsAWebhook() {
+    assertThat(document.json().getJsonObject("webhooks").keySet())
+        .containsExactlyInAnyOrderElementsOf(
+            Stream.concat(WebhookEventQueue.TYPES.stream(), Stream.of("endpoint.test")).toList());
+  }
+
+  private Stream<Map.Entry<String, JsonObject>> schemasWithFields() {
+    return document.json().getValue("/components/schemas").asJsonObject().entrySet().stream()
+        .map(schema -> Map.entry(schema.getKey(), schema.getValue().asJsonObject()))
+        .filter(schema -> schema.getValue().containsKey("properties"));
+  }
+
+  /** A request's schema rejects other fields, and a schema with {@code allOf} inherits some. */
+  @Test
+  void eachSchemaOfAResponseNamesItsRequiredFields() {
+    assertThat(schemasWithFields())
+        .filteredOn(
+            schema ->
+                Stream.of("required", "additionalProperties", "allOf")
+                    .noneMatch(schema.getValue()::containsKey))
+        .extracting(Map.Entry::getKey)
+        .isEmpty();
+  }
+
+  /** openapi-typescript makes a field with a default mandatory. */
+  @Test
+  void noFieldHasADefault() {
+    assertThat(schemasWithFields())
+        .filteredOn(
+            schema ->
+                schema.getValue().getJsonObject("properties").values().stream()
+                    .anyMatch(field -> field.asJsonObject().containsKey("default")))
+        .extracting(Map.Entry::getKey)
+        .isEmpty();
   }
 
   /** Generators invent class names for inline schemas. */

@@ -32,6 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.ConsolePages;
 import org.justonce.it.rig.MessagePartner;
+import org.justonce.it.rig.OpenApiDocument;
+import org.justonce.it.rig.OpenApiValidator;
 import org.justonce.it.rig.PayLaterOrders;
 import org.justonce.it.rig.PaymentQueue;
 import org.justonce.it.rig.ServerSetup;
@@ -117,6 +119,7 @@ class AsyncApiIT {
       app.acme().newOrder();
       causeEachTypeOfEvent();
 
+      OpenApiValidator webhooks = new OpenApiValidator(OpenApiDocument.of(app));
       Set<String> missingTypes = new HashSet<>(WebhookEventQueue.TYPES);
       while (!missingTypes.isEmpty()) {
         Message event = events.poll(1, TimeUnit.MINUTES);
@@ -128,6 +131,7 @@ class AsyncApiIT {
                 .replaceAll(letter -> letter.group(1).toUpperCase(Locale.ROOT));
         assertThat(assertValid(name, event.getBody(String.class)))
             .contains("\"tenant\":\"globex\"");
+        webhooks.assertValidEvent(event.getBody(String.class));
         missingTypes.remove(type);
       }
     }
