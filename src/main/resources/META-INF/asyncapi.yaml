@@ -380,10 +380,12 @@ components:
           type: array
           items:
             type: object
+            required: [quantity, unitPriceMinor]
             properties:
               sku: {$ref: "#/components/schemas/Name"}
-              name: {type: string, description: of a line without a product}
+              name: {type: string, description: "the product's, or that of a line without a product"}
               quantity: {type: integer}
+              returnedQuantity: {type: integer, description: units that came back with refunds}
               unitPriceMinor: {$ref: "#/components/schemas/Amount"}
         adjustments: {$ref: "#/components/schemas/Adjustments"}
         metadata: {$ref: "#/components/schemas/Metadata"}
@@ -416,7 +418,13 @@ components:
           type: array
           items:
             type: object
+            required: [field, code, detail]
             properties:
               field: {type: string}
               code: {type: string}
               detail: {type: string}
+        shortages:
+          type: array
+          description: with insufficient-inventory for an order, each line that cannot be served
+          items: {$ref: "openapi.yaml#/components/schemas/Shortage"}
+        unknownSkus: {type: array, items: {type: string}, description: with unknown-sku}

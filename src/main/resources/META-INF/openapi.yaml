@@ -125,7 +125,7 @@ paths:
       tags: [orders]
       summary: List orders, newest first
       description: Follow the `Link` header for the next page. Role `orders`.
-      x-problems: [invalid-parameter]
+      x-problems: [invalid-parameter, validation-failed]
       parameters:
         - name: status
           in: query
@@ -136,6 +136,12 @@ paths:
         - $ref: "#/components/parameters/after"
         - $ref: "#/components/parameters/overdue"
         - $ref: "#/components/parameters/owed"
+        - $ref: "#/components/parameters/email"
+        - $ref: "#/components/parameters/metadataEmail"
+        - $ref: "#/components/parameters/metadataName"
+        - $ref: "#/components/parameters/metadataCompany"
+        - $ref: "#/components/parameters/placedFrom"
+        - $ref: "#/components/parameters/placedTo"
       responses:
         "200":
           description: A page of orders.
@@ -1245,7 +1251,7 @@ paths:
       tags: [admin orders]
       summary: Search the orders of all tenants, newest first
       description: Returns orders that match all parameters. Follow the `Link` header for the next page. Role `viewer` or above.
-      x-problems: [invalid-parameter]
+      x-problems: [invalid-parameter, validation-failed]
       parameters:
         - name: tenant
           in: query
@@ -1270,6 +1276,12 @@ paths:
         - $ref: "#/components/parameters/after"
         - $ref: "#/components/parameters/overdue"
         - $ref: "#/components/parameters/owed"
+        - $ref: "#/components/parameters/email"
+        - $ref: "#/components/parameters/metadataEmail"
+        - $ref: "#/components/parameters/metadataName"
+        - $ref: "#/components/parameters/metadataCompany"
+        - $ref: "#/components/parameters/placedFrom"
+        - $ref: "#/components/parameters/placedTo"
       responses:
         "200":
           description: A page of orders.
@@ -2884,6 +2896,39 @@ components:
       in: query
       description: "`true` lists only unpaid orders whose `dueAt` has passed"
       schema: {type: boolean}
+    email:
+      name: email
+      in: query
+      description: short for `metadata.email`
+      schema: {type: string}
+    metadataEmail:
+      name: metadata.email
+      in: query
+      description: >-
+        only orders with this value in their `metadata`. The whole value must match, ignoring letter case and spaces. There is a parameter
+        `metadata.KEY` for each key of the setting `justonce.order.searchable-metadata`, by default `email`, `name` and `company`. Another key,
+        an empty value, or two different values for one key get 422
+      schema: {type: string}
+    metadataName:
+      name: metadata.name
+      in: query
+      description: as `metadata.email`, for the key `name`
+      schema: {type: string}
+    metadataCompany:
+      name: metadata.company
+      in: query
+      description: as `metadata.email`, for the key `company`
+      schema: {type: string}
+    placedFrom:
+      name: from
+      in: query
+      description: only orders whose `createdAt` is then or later; a day such as `2030-12-31` in the business time zone, or an RFC 3339 time
+      schema: {type: string}
+    placedTo:
+      name: to
+      in: query
+      description: only orders whose `createdAt` is then or earlier; a day, all of which is included, or an RFC 3339 time
+      schema: {type: string}
     limit:
       name: limit
       in: query
@@ -4507,8 +4552,13 @@ components:
       required: [quantity, unitPriceMinor]
       properties:
         sku: {type: string, description: absent in a line without a product}
-        name: {type: string, description: of a line without a product}
+        name:
+          type: string
+          description: >-
+            the product's name when the order was placed, its present name for a line from before 1.3.0, or the sku if it has no name. A line
+            without a product has its own name. Missing only for a product in a replay from before 1.3.0
         quantity: {type: integer}
+        returnedQuantity: {type: integer, description: units that came back with refunds; missing only in a replay from before 1.3.0}
         unitPriceMinor: {type: integer, format: int64, minimum: 0}
     PaymentEventData:
       type: object
@@ -4683,6 +4733,19 @@ components:
       type: string
       enum: [API, CALLBACK, QUEUE, OPERATOR]
       description: how a payment arrived
+    # Its properties become those of the schema Problem when the document is served.
+    ProblemExtensions:
+      type: object
+      properties:
+        shortages:
+          type: array
+          description: with `insufficient-inventory` for an order, each line that cannot be served
+          items:
+            $ref: "#/components/schemas/Shortage"
+        unknownSkus:
+          type: array
+          description: with `unknown-sku`, the skus that cannot be ordered
+          items: {type: string}
     EndpointTestEvent:
       allOf:
         - $ref: "#/components/schemas/Event"
@@ -4725,6 +4788,13 @@ components:
         providerRef: {type: string}
         captureMinor: {type: [integer, "null"], format: int64, description: "what is being captured, or was"}
         reason: {type: [string, "null"], description: "a code: why the last capture failed, or why the hold is released or has ended, such as `cancelled`, `expired`, `order-ended` or `amount-mismatch`"}
+    Shortage:
+      type: object
+      required: [sku, requested, available]
+      properties:
+        sku: {type: string}
+        requested: {type: integer, format: int64, description: the units that were ordered}
+        available: {type: integer, format: int64, description: the units that can be ordered}
     Event:
       type: object
       description: the fields of data that are not required are missing only in events that an earlier release wrote, or where said

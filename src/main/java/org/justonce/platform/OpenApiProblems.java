@@ -26,7 +26,8 @@ import org.eclipse.microprofile.openapi.models.responses.APIResponses;
  * Completes the OpenAPI document from the running code: each operation gets the problems that it
  * names by their codes in the extension {@code x-problems}, those of the whole document's, and what
  * the modules contribute, with the bodies as they go over the wire. What operations have in common
- * becomes a component, so that the document stays short.
+ * becomes a component, so that the document stays short. If the document has a schema {@code
+ * ProblemExtensions}, its properties move to the schema of problems.
  *
  * <p>Source: MicroProfile OpenAPI 4.1, section "Filter".
  */
@@ -35,6 +36,7 @@ public class OpenApiProblems implements OASFilter {
   private static final String CODES = "x-problems";
   private static final String SCHEMA = "Problem";
   private static final String FIELD_SCHEMA = "ProblemFieldError";
+  private static final String EXTENSIONS_SCHEMA = "ProblemExtensions";
   private static final List<String> TEXT_MEMBERS =
       List.of("type", "title", "detail", "instance", "code", "keyAction");
 
@@ -128,6 +130,11 @@ public class OpenApiProblems implements OASFilter {
         "errors",
         OASFactory.createSchema().addType(Schema.SchemaType.ARRAY).items(reference(FIELD_SCHEMA)));
     document.getComponents().addSchema(SCHEMA, problem).addSchema(FIELD_SCHEMA, fieldError());
+    Schema extensions = document.getComponents().getSchemas().get(EXTENSIONS_SCHEMA);
+    if (extensions != null && extensions.getProperties() != null) {
+      extensions.getProperties().forEach(problem::addProperty);
+      document.getComponents().removeSchema(EXTENSIONS_SCHEMA);
+    }
   }
 
   private static Schema fieldError() {

@@ -247,7 +247,8 @@ class SdkIT {
   @Test
   void theOpenApiDocumentTellsWhatAKeyDoes() {
     assertThat(get("alice", "/openapi").send().text())
-        .contains("/box-office/tickets", "Idempotency-Key", "idempotency-key-reused");
+        .contains("/box-office/tickets", "Idempotency-Key", "idempotency-key-reused")
+        .doesNotContain("order.paid", "shortages", "unknownSkus");
   }
 
   @Test

@@ -199,7 +199,9 @@ abstract class OtherServerContract extends ProofsOnPostgres {
                     .containsEntry(Metrics.outcome("api", "replayed"), 1));
     assertThat(site.server().readiness()).contains("database", "schema", "broker");
     assertThat(site.as(null).get("/openapi").send().text())
-        .contains("openapi: 3.1", "/api/v1/orders", "idempotency-key-reused");
+        .contains("openapi: 3.1", "/api/v1/orders", "idempotency-key-reused")
+        .contains("webhooks:", "onOrderPaid", "shortages")
+        .doesNotContain("ProblemExtensions");
   }
 
   @Test
