@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import jakarta.json.JsonObject;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -38,8 +39,9 @@ class ApiPromiseIT {
   @ParameterizedTest
   @MethodSource(Promises.RELEASES)
   void theOpenApiDocumentIsBackwardCompatible(String release) {
-    PublishedApi published =
-        PublishedApi.fromOpenApi(app.as(null).get("/openapi?format=JSON").send().json());
+    JsonObject document = app.as(null).get("/openapi?format=JSON").send().json();
+    Promises.writeCurrent("openapi.json", List.of(document.toString()));
+    PublishedApi published = PublishedApi.fromOpenApi(document);
     Promises.writeCurrent(API_FILE, published.lines());
     PublishedApi released = PublishedApi.parse(Promises.releasedLines(release, API_FILE));
     assertThat(released.breakingChangesIn(published)).isEmpty();

@@ -15,21 +15,28 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.BuildOutput;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
 
-/** Runs the manual's Java and TypeScript examples with clients made by openapi-generator. */
+/**
+ * Runs the manual's Java and TypeScript examples with clients made by openapi-generator, from the
+ * document of this build and from that of a release.
+ */
 @Tag("proof")
 @Tag("not-per-server")
 class GeneratedClientsIT {
 
   private static final Path EXAMPLES = Path.of("src/docs/examples").toAbsolutePath();
+
+  private static final Path RELEASED = Path.of("src/test/resources/released");
+  private static final String THIS_BUILD = "this build";
 
   private static final String PUT_AND_READ =
       """
@@ -57,9 +64,12 @@ class GeneratedClientsIT {
     this.app = bed.onPostgres();
   }
 
-  @Test
-  void aClientInJavaPlacesAnOrderOnceAndHandlesSpecialCharactersInASku() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {THIS_BUILD, "schema-71"})
+  void aClientInJavaPlacesAnOrderOnceAndHandlesSpecialCharactersInASku(String release)
+      throws Exception {
     generateClient(
+        release,
         "java",
         "--library",
         "native",
@@ -80,10 +90,11 @@ class GeneratedClientsIT {
         .isEqualTo(sku);
   }
 
-  @Test
+  @ParameterizedTest
+  @ValueSource(strings = {THIS_BUILD, "schema-71"})
   @EnabledIf("hasNode")
-  void aClientInTypeScriptPlacesAnOrderOnce() throws Exception {
-    generateClient("typescript-fetch");
+  void aClientInTypeScriptPlacesAnOrderOnce(String release) throws Exception {
+    generateClient(release, "typescript-fetch");
     Path example = Files.copy(EXAMPLES.resolve("place-an-order.ts"), folder.resolve("example.ts"));
     run(
         "node",
@@ -102,9 +113,13 @@ class GeneratedClientsIT {
         .anyMatch(directory -> Files.isExecutable(Path.of(directory, "node")));
   }
 
-  private void generateClient(String language, String... options) throws Exception {
+  private void generateClient(String release, String language, String... options) throws Exception {
     Path document = folder.resolve("openapi.json");
-    Files.write(document, app.as(null).get("/openapi?format=JSON").send().body());
+    if (release.equals(THIS_BUILD)) {
+      Files.write(document, app.as(null).get("/openapi?format=JSON").send().body());
+    } else {
+      Files.copy(RELEASED.resolve(release).resolve("openapi.json"), document);
+    }
     List<String> command =
         new ArrayList<>(
             List.of(
