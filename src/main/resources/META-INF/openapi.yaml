@@ -3436,6 +3436,7 @@ components:
     ApprovalDetails:
       type: object
       description: the other members of the request
+      additionalProperties: true
     ApprovalList:
       type: object
       required: [items]
