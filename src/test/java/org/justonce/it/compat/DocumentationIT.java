@@ -15,6 +15,7 @@ import jakarta.ws.rs.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,7 +25,9 @@ import org.justonce.application.http.FileBody;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
+import org.justonce.it.rig.Call;
 import org.justonce.it.rig.OpenApiDocument;
+import org.justonce.it.rig.OpenApiValidator;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
 
@@ -212,6 +215,22 @@ class DocumentationIT {
           assertThat(body.get("retryable")).isIn(JsonValue.TRUE, JsonValue.FALSE);
         });
     return examples.keySet();
+  }
+
+  @Test
+  void theProblemsOfARejectedOrderFitTheirSchemaWithEachField() {
+    OpenApiValidator validator = new OpenApiValidator(OpenApiDocument.of(site));
+    Set<String> fields = new TreeSet<>();
+    for (Call order :
+        List.of(
+            site.acme().order("limited-edition", 1_000_000),
+            site.acme().order("no-such-product", 1),
+            site.acme().order("limited-edition", 0).key(UUID.randomUUID().toString()),
+            site.as(null).order("limited-edition", 1))) {
+      fields.addAll(validator.assertValid(order.send()).json().keySet());
+    }
+    assertThat(document.getValue("/components/schemas/Problem/properties").asJsonObject())
+        .containsOnlyKeys(fields);
   }
 
   @Test
