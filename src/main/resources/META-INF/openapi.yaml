@@ -888,14 +888,14 @@ paths:
           schema:
             $ref: "#/components/schemas/JournalEntryKind"
         - {name: allocated, in: query, description: "only money that belongs to an order, or only the rest", schema: {type: boolean}}
+        - $ref: "#/components/parameters/limit"
+        - {name: after, in: query, description: "the `cursor` of an earlier response", schema: {type: string}}
         - name: category
           in: query
           schema:
             $ref: "#/components/schemas/JournalEntryCategory"
         - {name: valueFrom, in: query, description: "only entries with this `valueDate` or a later one; `from` and `to` are then unlimited", schema: {type: string, format: date}}
         - {name: valueTo, in: query, description: "only entries with this `valueDate` or an earlier one; `from` and `to` are then unlimited", schema: {type: string, format: date}}
-        - $ref: "#/components/parameters/limit"
-        - {name: after, in: query, description: "the `cursor` of an earlier response", schema: {type: string}}
       responses:
         "200":
           description: A page of entries, or all of them as a file.
