@@ -449,9 +449,9 @@ paths:
         - {name: currencyColumn, in: query, description: "the title of the column with the currency; `-` for none", schema: {type: string}}
         - {name: stockColumn, in: query, description: "the title of the column with the units for sale; `-` for none", schema: {type: string}}
         - {name: onHandColumn, in: query, description: "the title of the column with the units on hand, reserved ones included; `-` for none", schema: {type: string}}
-        - {name: withdrawnColumn, in: query, description: "the title of the column with yes for withdrawn products; `-` for none", schema: {type: string}}
+        - {name: withdrawnColumn, in: query, description: "the title of the column with yes for withdrawn products; `-` for none, which also ignores a shop's status column", schema: {type: string}}
         - {name: handleColumn, in: query, description: "the title of the column that is equal for the variants of a product, or filled only in the first row of each; `-` for none", schema: {type: string}}
-        - {name: trackStockColumn, in: query, description: "the title of the column with no for products without stock tracking; `-` for none", schema: {type: string}}
+        - {name: trackStockColumn, in: query, description: "the title of the column with no for products without stock tracking; `-` for none, which also ignores a shop's inventory tracker", schema: {type: string}}
       requestBody:
         required: true
         content:

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.justonce.application.TenantScope;
-import org.justonce.application.paging.ListCursor;
 import org.justonce.application.paging.Paging;
 import org.justonce.application.paging.Sort;
 import org.justonce.application.paging.TimeRange;
@@ -73,11 +72,11 @@ class CustomerSearchTest {
   /** Follows all pages of two orders. */
   private List<String> list(OrderFilter filter) {
     List<String> ids = new ArrayList<>();
-    ListCursor after = null;
-    for (List<OrderView> page; !(page = shop.queries.list(filter, after, 2)).isEmpty(); ) {
+    List<OrderView> page = shop.queries.list(filter, null, 2);
+    while (!page.isEmpty()) {
       assertThat(page).hasSizeLessThanOrEqualTo(2);
       page.forEach(order -> ids.add(order.id()));
-      after = page.get(page.size() - 1).cursor();
+      page = shop.queries.list(filter, page.get(page.size() - 1).cursor(), 2);
     }
     return ids;
   }
