@@ -43,7 +43,7 @@
     <source>parts/pages.xhtml</source>
   </tag>
   <tag>
-    <description>The columns of a list or table of orders; optional: sorted, if the server can sort it; open, to add what is needed to collect the money.</description>
+    <description>The columns of a list or table of orders; optional: sorted, if the server can sort it; open, to add what is needed to collect the money; searched, to add the customer.</description>
     <tag-name>orders</tag-name>
     <source>parts/orders.xhtml</source>
   </tag>

@@ -181,7 +181,7 @@ public class SearchPage {
   public String getSearchLimitsNote() {
     return String.format(
         Locale.ENGLISH,
-        "Up to %d results of each type are shown. A partial match needs %d characters, and covers the newest %,d entries of each type.",
+        "Up to %d results of each type are shown. A part of an id or reference needs %d characters, and covers the newest %,d entries of each type.",
         Search.MAX_HITS,
         Search.MIN_SUBSTRING_LENGTH,
         Search.MAX_SCANNED_ROWS);

@@ -132,7 +132,9 @@ final class ProductRowParser {
 
   private ProductChange.Count parseStockCount(Row row, Product existing, StockLevel stockLevel) {
     Cell cell = stockCell(row);
-    if (cell.isEmpty()) {
+    // Shopify counts the sales of an untracked variant down from 0.
+    boolean isUntracked = NO.contains(row.text(ProductColumns.TRACK_STOCK));
+    if (cell.isEmpty() || (isUntracked && cell.text().matches("-[0-9]+"))) {
       return null;
     }
     if (row.isMergedFromAbove(ProductColumns.STOCK)

@@ -391,7 +391,7 @@ class ImportTest {
         upload(
             header
                 + " / cap,Cap,S,Red,@-a,shopify,1,9,archived / cap,,M,Red,@-b,,0,9, / cap,,,,,,,,"
-                + " / pot,Pot,Default Title,,@-c,,0,9,active / mug,Mug,Blue,,@-d,shopify,3,9,Draft",
+                + " / pot,Pot,Default Title,,@-c,,-4,9,active / mug,Mug,Blue,,@-d,shopify,3,9,Draft",
             "currency=EUR");
 
     assertThat(applyImport(preview)).isEqualTo("read-value read-value skipped 2000 50");
@@ -432,6 +432,10 @@ class ImportTest {
           Published | 1 | -1
           Published on online store | TRUE | FALSE
           Gepubliceerd | 1 | 0
+          Actief | ja | nee
+          Aktiv | 1 | Nej
+          Arkiverad | nej | ja
+          Aanbiedingsprijs | '' | 9
           Product Visible? | Y | N
           visible | true | false
           Visibility in catalog | visible | hidden

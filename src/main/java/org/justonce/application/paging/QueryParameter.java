@@ -122,10 +122,11 @@ public final class QueryParameter {
     TimeRange days =
         TimeRange.ofDays(
             isTime(from) ? null : day("from", from), isTime(to) ? null : day("to", to));
+    Instant end = isTime(to) ? instant("to", to).plus(1, ChronoUnit.MICROS) : null;
     return days.intersect(
         new TimeRange(
             isTime(from) ? instant("from", from).minus(1, ChronoUnit.MICROS) : null,
-            isTime(to) ? instant("to", to).plus(1, ChronoUnit.MICROS) : null));
+            end != null && StoredInstant.isStorable(end) ? end : null));
   }
 
   private static boolean isTime(String value) {

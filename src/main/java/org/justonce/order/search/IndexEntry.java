@@ -18,6 +18,7 @@ record IndexEntry(String key, String hash) {
 
   private static final int HASH_DIGITS = 32;
   private static final int MAX_WORDS = 16;
+  private static final Pattern ACCENTS = Pattern.compile("\\p{InCombiningDiacriticalMarks}");
   private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{M}\\p{N}]+");
 
   /** The entry of a whole value, whose case and spaces are ignored. */
@@ -33,18 +34,18 @@ record IndexEntry(String key, String hash) {
   }
 
   /**
-   * The first distinct words of a text, in one letter case. An e-mail address has none, and neither
-   * has a number, which the console's search would mistake for an amount.
+   * The first distinct words of a text, in capitals and without accents. An e-mail address has
+   * none, and neither has a number, which the console's search would mistake for an amount.
    */
   static List<String> words(String text) {
     if (text.contains("@") || text.codePoints().noneMatch(Character::isLetter)) {
       return List.of();
     }
-    // In capitals, the words also equate ß with SS, and the Turkish ı and İ with I.
     String folded =
-        Normalizer.normalize(text, Normalizer.Form.NFKC)
-            .toLowerCase(Locale.ROOT)
-            .replace("i\u0307", "i")
+        ACCENTS
+            .matcher(Normalizer.normalize(text, Normalizer.Form.NFKD))
+            .replaceAll("")
+            .toLowerCase(Locale.ROOT) // Only the small ß becomes SS.
             .toUpperCase(Locale.ROOT);
     return WORD.matcher(folded)
         .results()

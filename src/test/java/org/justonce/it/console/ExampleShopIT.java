@@ -156,7 +156,13 @@ class ExampleShopIT {
       browser.awaitText("Duplicate payment ignored");
       assertThat(browser.text()).contains(reference, "card declined", "Ann Lee");
       browser.type("Reason", "changed my mind");
+      browser.type("Returned units of Hand grinder", "1");
       browser.pressAndConfirm("Refund");
+      browser.awaitText("2 × €89.00\n1 returned");
+      browser.assertAccessibleAndResponsive("order-with-return");
+      browser.visit(app.server().uri("/admin/orders.xhtml?metadata=lee"));
+      browser.awaitText(email);
+      browser.assertAccessibleAndResponsive("orders-of-customer");
       await().until(() -> page(URI.create(orderPage)).contains("Refunded: 178.00 EUR"));
 
       browser.visit(URI.create(secondPaymentPage));

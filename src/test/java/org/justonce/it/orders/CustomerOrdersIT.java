@@ -86,7 +86,7 @@ class CustomerOrdersIT {
     assertThat(ids(operator.get(Api.ADMIN_ORDERS + byEmail + "&tenant=globex").send()))
         .containsExactly(elsewhere);
     assertThat(ConsolePages.of(site, Api.OPERATOR).open("search.xhtml?q=" + surname).text())
-        .contains(firstId, second, elsewhere);
+        .contains(firstId, second, elsewhere, email);
   }
 
   @Test

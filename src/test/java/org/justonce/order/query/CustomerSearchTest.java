@@ -207,7 +207,8 @@ class CustomerSearchTest {
           Eva Müller-Weiß     | MÜLLER          | true
           Eva Müller-Weiß     | WEISS           | true
           İpek Yılmaz         | ipek YILMAZ     | true
-          Νίκος Παπαδόπουλος  | ΠΑΠΑΔΌΠΟΥΛΟΣ    | true
+          Νίκος Παπαδόπουλος  | ΠΑΠΑΔΟΠΟΥΛΟΣ    | true
+          José García         | garcia          | true
           Studio 54           | studio 54       | true
           Studio 54           | 54              | false
           ann.lee@example.org | lee             | false
