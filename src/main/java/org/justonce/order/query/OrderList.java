@@ -166,26 +166,23 @@ public class OrderList {
    * @throws ProblemException 400 {@code invalid-parameter} for an invalid cursor
    */
   public List<Row> page(Filter filter, Paging page) {
-    if (filter.metadata() != null) {
-      return merge(
-          metadataIndex.withText(filter.metadata(), OrderList::callersOrders).stream()
-              .map(orders -> applyFilter(orders, filter, database).andAmount(filter.total())),
-          page);
-    }
     if (filter.total() == null || (filter.state() != null && filter.state().isSelective())) {
-      return queryFor(filter).andAmount(filter.total()).read(database, page, OrderList::row);
+      return merge(queriesFor(filter).map(orders -> orders.andAmount(filter.total())), page);
     }
     database.limitStatements();
     TenantScope callerScope = CurrentCaller.scope();
     return merge(
         new OrderTotalIndex(database)
             .ranges(filter.total(), callerScope.isAll() ? filter.tenant() : callerScope).stream()
-                .map(
+                .flatMap(
                     range ->
-                        queryFor(filter)
-                            .and("total_minor = ?", range.totalMinor())
-                            .and("currency = ?", range.currency())
-                            .and("tenant = ?", range.tenant())),
+                        queriesFor(filter)
+                            .map(
+                                orders ->
+                                    orders
+                                        .and("total_minor = ?", range.totalMinor())
+                                        .and("currency = ?", range.currency())
+                                        .and("tenant = ?", range.tenant()))),
         page);
   }
 
@@ -283,8 +280,12 @@ public class OrderList {
         .toList();
   }
 
-  private SortedQuery queryFor(Filter filter) {
-    return applyFilter(callersOrders(), filter, database);
+  private Stream<SortedQuery> queriesFor(Filter filter) {
+    List<SortedQuery> queries =
+        filter.metadata() == null
+            ? List.of(callersOrders())
+            : metadataIndex.withText(filter.metadata(), OrderList::callersOrders);
+    return queries.stream().map(orders -> applyFilter(orders, filter, database));
   }
 
   private static SortedQuery applyFilter(SortedQuery orders, Filter filter, Database database) {
