@@ -52,7 +52,15 @@ class ProblemsIT {
     assertThat(answer.header("Content-Type")).hasValue("application/problem+json");
     assertThat(problem.keySet())
         .containsExactlyInAnyOrder(
-            "type", "title", "status", "detail", "instance", "code", "retryable", "keyAction");
+            "type",
+            "title",
+            "status",
+            "detail",
+            "instance",
+            "code",
+            "retryable",
+            "keyAction",
+            "unknownSkus");
     assertThat(problem.getString("type")).isEqualTo("/problems/unknown-sku");
     assertThat(problem.getInt("status")).isEqualTo(422);
     assertThat(problem.getString("code")).isEqualTo("unknown-sku");

@@ -220,7 +220,8 @@ class AsyncApiIT {
     try (MessagePartner partner = MessagePartner.of(app)) {
       JsonObject reply =
           partner.request("justonce.orders", id, assertValid("PlaceOrder", invoice)).body();
-      assertThat(assertValid("OrderReply", reply)).contains(line);
+      assertThat(assertValid("OrderReply", reply))
+          .contains(line.replace("}", ",\"returnedQuantity\":0}"));
       assertThat(app.acme().get(Api.ORDERS + "/" + reply.getString("id")).send().json())
           .isEqualTo(reply);
       assertThat(ConsolePages.of(app, Api.OPERATOR).read("order.xhtml?id=" + reply.getString("id")))
