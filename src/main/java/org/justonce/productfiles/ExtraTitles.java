@@ -49,7 +49,7 @@ final class ExtraTitles {
         || List.of(ImportWords.list("taxIncluded")).contains(Column.normalize(text));
   }
 
-  /** Adds a choice for each field that only an extra title gives. */
+  /** Adds a choice for each field that only an extra title gives, except the stock. */
   static TableChoices complete(TableChoices choices, TableSummary table) {
     Map<String, String> titles = new HashMap<>(choices.titles());
     // The user may have mapped the handle to the column of the name.
@@ -60,7 +60,9 @@ final class ExtraTitles {
       String current = mappedTitle(table, extra.key());
       boolean isName = extra.key().equals(NAME);
       List<String> matches = labels.stream().filter(extra::hasTitle).toList();
-      if ((current.isEmpty() || (isName && !main.hasTitle(current)))
+      // Release 1.2.0 ignores these stock titles, so a price list with "Antal" must not set stock.
+      if (!extra.key().equals(STOCK)
+          && (current.isEmpty() || (isName && !main.hasTitle(current)))
           && labels.stream().noneMatch(label -> main.hasTitle(label.replaceFirst("@.*", "")))
           && (isName || matches.size() == 1)) {
         // The longer title is the more specific one, as "Productnaam" is beside "Naam".
