@@ -21,6 +21,10 @@ import org.justonce.platform.SqlQuery;
 @NodeSingleton
 class OrderReader {
 
+  /**
+   * Takes the order's id twice. The subquery must not refer to the order's row: Derby would keep
+   * that row locked while it waits for a refund, whose transaction goes on to change the order.
+   */
   static final SqlQuery<Row> ORDER_WITH_LINES =
       new SqlQuery<>(
           """
@@ -29,7 +33,7 @@ class OrderReader {
                  o.partial_payments, o.paid_minor, o.refunded_minor, o.disputed_minor, o.lost_minor, o.written_off_minor,
                  o.provider_wait, o.due_at, o.manual_capture, o.authorization_status, o.authorization_json,
                  l.line_number, l.sku, l.quantity, l.unit_price_minor, l.untracked_sku, l.name, l.product_name,
-                 (SELECT COUNT(*) FROM refund r WHERE r.order_id = o.id AND r.return_lines IS NOT NULL) AS return_count
+                 (SELECT COUNT(*) FROM refund r WHERE r.order_id = ? AND r.return_lines IS NOT NULL) AS return_count
           FROM customer_order o JOIN order_line l ON l.order_id = o.id WHERE o.id = ?""",
           Row::new);
 
@@ -59,7 +63,7 @@ class OrderReader {
 
   Optional<OrderView> read(String tenant, String id) {
     try (Connection connection = dataSource.getConnection()) {
-      List<Row> rows = ORDER_WITH_LINES.on(connection, id);
+      List<Row> rows = ORDER_WITH_LINES.on(connection, id, id);
       if (rows.isEmpty() || !rows.get(0).order().tenant().equals(tenant)) {
         return Optional.empty();
       }

@@ -1,10 +1,13 @@
 package org.justonce.order;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import jakarta.json.JsonObject;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -14,8 +17,10 @@ import org.justonce.order.command.PlaceOrder;
 import org.justonce.order.query.OrderFilters;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.PaymentFact;
+import org.justonce.platform.Database;
 import org.justonce.platform.OnEachDatabase;
 import org.justonce.platform.OnEachDatabase.BeforeDatabase;
+import org.justonce.platform.Rivals;
 import org.justonce.platform.TestDatabase;
 import org.justonce.refund.RefundOrder;
 
@@ -24,6 +29,7 @@ import org.justonce.refund.RefundOrder;
 @OnEachDatabase
 class OrderLinesTest {
 
+  private TestDatabase database;
   private TestedOrders shop;
   private OrderReader reader;
   private String tenant;
@@ -32,6 +38,7 @@ class OrderLinesTest {
 
   @BeforeDatabase
   void createServices(TestDatabase database) {
+    this.database = database;
     shop = new TestedOrders(database);
     reader = new OrderReader(database.dataSource());
   }
@@ -132,6 +139,37 @@ class OrderLinesTest {
     assertThat(pay(id).lines()).isEqualTo(afterSecond.lines());
     assertThat(List.of(paidVersion, afterFirst.version(), afterSecond.version()))
         .doesNotHaveDuplicates();
+  }
+
+  @Test
+  void aPollDoesNotDeadlockWithTheCompletionOfARefund() {
+    String id = newOrder().id();
+    pay(id);
+    giveBack(id, "first", 100, new PlaceOrder.Line(mug, 1));
+
+    OrderView polled =
+        pollBetween(
+            id,
+            "UPDATE refund SET return_lines = return_lines WHERE order_id = '%s'".formatted(id),
+            "UPDATE customer_order SET version = version + 1 WHERE id = '%s'".formatted(id));
+
+    assertThat(polled.lines()).map(OrderView.Line::returnedQuantity).containsExactly(1, 0, 0);
+  }
+
+  /** Polls an order between the two statements of another transaction, which must commit. */
+  private OrderView pollBetween(String id, String firstSql, String secondSql) {
+    try (Rivals threads = new Rivals()) {
+      Future<Optional<OrderView>> poll =
+          database.commit(
+              em -> {
+                new Database(em).execute(firstSql);
+                Future<Optional<OrderView>> running = threads.start(() -> reader.read(tenant, id));
+                await().until(() -> running.isDone() || database.someoneWaitsForALock());
+                new Database(em).execute(secondSql);
+                return running;
+              });
+      return Rivals.result(poll).orElseThrow();
+    }
   }
 
   @Test

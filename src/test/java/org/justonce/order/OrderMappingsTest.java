@@ -93,7 +93,7 @@ class OrderMappingsTest {
         em -> {
           Order jpaOrder = em.find(Order.class, order.id());
           List<OrderReader.Row> rows =
-              new Database(em).read(OrderReader.ORDER_WITH_LINES, order.id());
+              new Database(em).read(OrderReader.ORDER_WITH_LINES, order.id(), order.id());
 
           assertThat(jpaOrder)
               .usingRecursiveAssertion()
