@@ -85,7 +85,7 @@ final class ProductRowParser {
         row.number(),
         new ProductChange(
             rawSku(row),
-            name.isEmpty() ? null : withOptions(name.text(), row),
+            name.isEmpty() ? null : withOptions(name.text(), row, existing),
             currency,
             priceMinor(row, existing, Currency.getInstance(currency)),
             parseStockCount(row, existing, stockLevel),
@@ -93,9 +93,20 @@ final class ProductRowParser {
             parseYesNo(row.cell(ProductColumns.TRACK_STOCK))));
   }
 
-  private static String withOptions(String name, Row row) {
-    Cell options = toSingleLine(row.cell(ShopColumns.OPTIONS));
-    String fullName = name + " - " + options.text();
+  /** A variant that stands alone in the file has options in its name only if it had before. */
+  private static String withOptions(String name, Row row, Product existing) {
+    String options = toSingleLine(row.cell(ShopColumns.OPTIONS)).text();
+    String lone = toSingleLine(row.cell(ShopColumns.LONE_OPTIONS)).text();
+    if (!lone.isEmpty() && existing != null && existing.name() != null) {
+      String suffix = " - " + lone;
+      int start = (existing.name() + " / ").lastIndexOf(suffix + " / ");
+      if (start >= 0 && !name.contains(suffix)) {
+        options = existing.name().substring(start + " - ".length());
+      } else if (existing.name().startsWith(name + " - ")) {
+        options = lone;
+      }
+    }
+    String fullName = name + " - " + options;
     return options.isEmpty() || fullName.length() > MAX_NAME_LENGTH ? name : fullName;
   }
 

@@ -27,6 +27,9 @@ final class ShopColumns {
   /** The key of the cell with the options of a variant, such as "S / Red". */
   static final String OPTIONS = "options";
 
+  /** The key of the same cell in a row whose neighbours have other names. */
+  static final String LONE_OPTIONS = "loneOptions";
+
   private record Rule(String label, String meaning, Pattern values, boolean isRead) {}
 
   private final List<Rule> rules = new ArrayList<>();
@@ -57,6 +60,7 @@ final class ShopColumns {
   /** Adds to a row what its other columns say. Must be called for each row, in file order. */
   Row complete(Row row, UnaryOperator<String> textByLabel, boolean continuesProduct) {
     boolean hasSku = !row.text(ProductColumns.SKU).isEmpty();
+    boolean sharesName = rowsWithSharedName.get(row.number());
     Set<String> options = new LinkedHashSet<>();
     Row completed = row;
     // The status stands only in a product's first row, unless a variant has its own.
@@ -66,8 +70,8 @@ final class ShopColumns {
       String text = textByLabel.apply(rule.label());
       boolean isRelevant =
           switch (rule.meaning()) {
-            case OPTIONS, "otherOptions" -> rowsWithSharedName.get(row.number());
-            case TRACK_STOCK -> hasSku;
+            case "otherOptions" -> sharesName;
+            case OPTIONS, TRACK_STOCK -> hasSku;
             default -> true;
           };
       if (!isRelevant || !rule.values().matcher(normalize(text)).matches()) {
@@ -76,7 +80,9 @@ final class ShopColumns {
       if (rule.meaning().equals(OPTIONS)) {
         // Square has the options both in columns of their own and joined in the variation's name.
         options.addAll(List.of(text.split(", ")));
-        report.markAsRead(rule.label());
+        if (sharesName) {
+          report.markAsRead(rule.label());
+        }
       } else if (reportedRules.add(rule)) {
         warn(rule, row, text);
       }
@@ -86,7 +92,9 @@ final class ShopColumns {
       }
     }
     completed = isProductWithdrawn && hasSku ? completed.with(WITHDRAWN, "yes") : completed;
-    return options.isEmpty() ? completed : completed.with(OPTIONS, String.join(" / ", options));
+    return options.isEmpty()
+        ? completed
+        : completed.with(sharesName ? OPTIONS : LONE_OPTIONS, String.join(" / ", options));
   }
 
   /** The labels of the columns that are read as this field. */

@@ -409,6 +409,28 @@ class ImportTest {
       delimiter = '|',
       textBlock =
           """
+          Cap,M,Red     | Cap - M / Red
+          Cap,M,        | Cap - M / Red
+          Cap,M,Blue    | Cap - M / Blue
+          Hat,M,Red     | Hat - M / Red
+          Cap - M,M,    | Cap - M
+          Large cap,L,  | Large cap
+          """)
+  void aFileWithOneOfSeveralVariantsKeepsItsOptionsInTheName(String cells, String name)
+      throws IOException {
+    String header = "Handle,Title,Option1 Value,Option2 Value,SKU,Price (EUR)";
+    applyImport(upload(header + " / cap,Cap,S,Red,@-a,9 / cap,,M,Red,@-b,9", null));
+
+    applyImport(upload(header + " / cap," + cells + ",@-b,11", null));
+
+    assertThat(describeProducts("-a", "-b")).isEqualTo("Cap - S / Red, " + name);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
           Item Name,Variation Name,Option Value 1,Archived,SKU,Price (EUR) / Cup,S,S,N,@,1 / Cup,M,M,Y,@-a,2 | | Cup - S, Cup - M withdrawn
           Title,Option Value 1,SKU,Price (EUR) / Cup,S,@,1 / ,M,@-a,2 | handleColumn=Title | Cup - S, Cup - M
           Handle,Title,Option1 Value,Status,SKU,Price (EUR) / c,Small cup,S,draft,@,1 / c,Big cup,L,active,@-a,2 | | Small cup withdrawn, Big cup
