@@ -3037,7 +3037,7 @@ components:
         priceMinor: {type: integer, format: int64, description: price of one piece in minor units}
         available: {type: integer, format: int64, description: pieces that can be ordered}
         reserved: {type: integer, format: int64, description: pieces of orders that wait for their payment}
-        sold: {type: integer, format: int64, description: pieces of paid orders}
+        sold: {type: integer, format: int64, description: "units of paid orders, including those that were returned later"}
         withdrawn: {type: boolean, description: whether it is not sold any more}
         trackStock: {type: boolean, description: "if false, it is never sold out, and orders change none of its counts"}
     ProductPage:
