@@ -3209,7 +3209,7 @@ components:
         provider: {type: [string, "null"], description: null in a write-off}
         providerRef: {type: [string, "null"], description: "the provider's reference of the payment"}
         refundOrDisputeRef: {type: [string, "null"], description: "the provider's id of the refund or dispute"}
-        orderId: {type: [string, "null"], description: null for unallocated money}
+        orderId: {type: [string, "null"], description: null for unapplied money}
         orderReference: {type: [string, "null"]}
         paymentId: {type: [string, "null"]}
         tenant: {type: [string, "null"]}
@@ -3244,7 +3244,7 @@ components:
         currency: {type: [string, "null"], description: null for payments without readable data}
         arrivedMinor: {type: integer, format: int64, description: what came on the day; the next three together}
         appliedMinor: {type: integer, format: int64, description: "of it, what pays orders"}
-        waitingMinor: {type: integer, format: int64, description: "of it, what waits for an operator"}
+        waitingMinor: {type: integer, format: int64, description: "of it, what is unapplied"}
         returnedMinor: {type: integer, format: int64, description: "of it, what was sent back without having paid an order"}
         givenBackMinor: {type: integer, format: int64, description: "refunds of the day, whenever the money had come"}
         disputedMinor: {type: integer, format: int64, description: disputes of the day that are open or lost}
@@ -4187,7 +4187,7 @@ components:
           $ref: "#/components/schemas/Currency"
         complete: {type: boolean, description: "false if parts outside the caller's tenant are left out, also of the sums"}
         amountMinor: {type: integer, format: int64, description: the sum of the parts in its currency}
-        unallocatedMinor: {type: integer, format: int64, description: "the money that pays no order, and has not gone back"}
+        unallocatedMinor: {type: integer, format: int64, description: the unapplied money that has not gone back}
         unassignedMinor: {type: integer, format: int64, description: the refunded or disputed money that an operator must assign to parts}
         parts:
           type: array
