@@ -260,6 +260,7 @@
     <testSourceDirectory>${test-sources}</testSourceDirectory>
     <resources>
       <resource><directory>src/main/resources</directory></resource>
+      <resource><directory>src/demo/resources</directory></resource>
       <resource><directory>src/launcher/resources</directory></resource>
       <resource>
         <directory>sql</directory>
@@ -856,6 +857,31 @@
             <artifactId>exec-maven-plugin</artifactId>
             <version>3.6.4</version>
             <configuration><mainClass>org.justonce.demo.Sandbox</mainClass><classpathScope>test</classpathScope></configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- ./mvnw -q -Psample: fills the development server with a small business. Its folder lets it run beside the shop -->
+    <profile>
+      <id>sample</id>
+      <build>
+        <defaultGoal>resources:resources compiler:compile exec:java</defaultGoal>
+        <directory>${project.basedir}/target/sample</directory>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compileSourceRoots>
+                <root>${project.basedir}/src/client/java</root>
+                <root>${project.basedir}/src/demo/java</root>
+              </compileSourceRoots>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <version>3.6.4</version>
+            <configuration><mainClass>org.justonce.demo.Sample</mainClass><classpathScope>test</classpathScope></configuration>
           </plugin>
         </plugins>
       </build>

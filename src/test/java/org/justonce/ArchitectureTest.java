@@ -457,6 +457,8 @@ class ArchitectureTest {
         .and()
         .doNotHaveFullyQualifiedName(ROOT + "demo.Demo")
         .and()
+        .doNotHaveFullyQualifiedName(ROOT + "demo.Sample")
+        .and()
         .doNotHaveFullyQualifiedName(ROOT + "demo.Sandbox")
         .and(
             describe(

@@ -13,9 +13,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.justonce.client.JustonceClient;
 import org.justonce.client.Outcome;
+import org.justonce.demo.provider.TestProvider;
+import org.justonce.demo.provider.WebhookSender;
 
 /** A client of the HTTP API, with the development API keys. A call that fails ends the demo. */
 final class Api {
+
+  /** The tenant of the shop's API key. */
+  static final String TENANT = "acme";
 
   static final String SHOP_API_KEY = "demo-key-a";
   static final String OPERATOR_API_KEY = "demo-key-ops";
@@ -27,9 +32,11 @@ final class Api {
       JustonceClient.builder().deadline(Wait.TIMEOUT).tryTimeout(Wait.TIMEOUT).build();
 
   private final URI server;
+  private final WebhookSender webhooks;
 
   private Api(URI server) {
     this.server = server;
+    webhooks = new WebhookSender(server, TestProvider.DEVELOPMENT_SECRET);
   }
 
   /** Waits for a server that is still starting, and checks that it accepts the shop's API key. */
@@ -77,6 +84,70 @@ final class Api {
               .map(link -> link.group(1));
     }
     return items;
+  }
+
+  /** Whether the list has an item with one of these values in the field. */
+  boolean contains(String listPath, String field, String... values) {
+    return list(listPath).stream()
+        .anyMatch(item -> List.of(values).contains(item.getString(field, "")));
+  }
+
+  /** Returns the shop's orders with this reference. */
+  List<JsonObject> orders(String reference) {
+    return list("admin/orders?tenant=" + TENANT + "&reference=" + reference);
+  }
+
+  void putProduct(String sku, String name, long priceMinor) {
+    sendAsOperator(
+        "PUT",
+        "products/" + sku,
+        "{\"name\":\"%s\",\"currency\":\"EUR\",\"priceMinor\":%s}".formatted(name, priceMinor));
+  }
+
+  /**
+   * Leaves an existing product alone, because somebody may have changed it in the console. Returns
+   * whether the product was missing.
+   */
+  boolean addProductIfMissing(String sku, String name, long priceMinor) {
+    boolean isMissing = !contains("products", "sku", sku);
+    if (isMissing) {
+      putProduct(sku, name, priceMinor);
+    }
+    return isMissing;
+  }
+
+  Response addStock(String sku, int quantity, String reference) {
+    return sendAsOperator(
+        "POST",
+        "products/" + sku + "/stock-movements",
+        "{\"quantity\":%s,\"reference\":\"%s\"}".formatted(quantity, reference));
+  }
+
+  /** Returns the provider's id of the payment. */
+  String startCardPayment(String orderId) {
+    String body = "{\"provider\":\"" + TestProvider.NAME + "\"}";
+    return post("orders/" + orderId + "/payment-requests", body)
+        .json()
+        .getString("providerPaymentId");
+  }
+
+  Response reportCardPayment(String orderId, String paymentId, long amountMinor) {
+    return post(
+        "orders/" + orderId + "/payments",
+        """
+        {"provider":"%s","providerRef":"%s","amountMinor":%s,"currency":"EUR"}"""
+            .formatted(TestProvider.NAME, paymentId, amountMinor));
+  }
+
+  void awaitRefunds(String orderId) {
+    Wait.until(
+        "the end of the refund",
+        () -> !contains("admin/orders/" + orderId + "/refunds", "status", "PENDING"));
+  }
+
+  /** Sends a webhook in the name of the test provider. */
+  void sendWebhook(String id, String body) {
+    requireSuccess(client.send(webhooks.request(id, body)), "the webhook " + id);
   }
 
   private HttpRequest request(String apiKey, String method, String path, String body) {

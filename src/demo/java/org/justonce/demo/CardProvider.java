@@ -57,9 +57,16 @@ final class CardProvider implements AutoCloseable {
   /** Pays as the customer would, and returns what became of each delivery of the webhook. */
   List<Disposition> pay(String paymentId, boolean deliversTwice) {
     String form = "action=pay&webhook=" + (deliversTwice ? "twice" : "once");
-    HttpRequest.Builder request =
-        request("/pay/" + paymentId).POST(HttpRequest.BodyPublishers.ofString(form));
-    return send(request, 303).lines().map(CardProvider::disposition).toList();
+    return submit(paymentId, form).lines().map(CardProvider::disposition).toList();
+  }
+
+  /** Does nothing unless the payment has had this number of actions, so it can be repeated. */
+  void actWithoutWebhook(String paymentId, String action, int earlierActions) {
+    submit(paymentId, "webhook=never&action=" + action + "&version=" + earlierActions);
+  }
+
+  private String submit(String paymentId, String form) {
+    return send(request("/pay/" + paymentId).POST(HttpRequest.BodyPublishers.ofString(form)), 303);
   }
 
   private static Disposition disposition(String delivery) {

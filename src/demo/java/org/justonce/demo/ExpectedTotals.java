@@ -11,9 +11,6 @@ import java.util.stream.Stream;
 /** Compares the totals that the shop expects with those of the server and the card provider. */
 final class ExpectedTotals {
 
-  /** The tenant of the shop's API key. */
-  static final String TENANT = "acme";
-
   private final Api api;
   private final CardProvider cardProvider;
   private final List<String> orderReferences = new ArrayList<>();
@@ -84,11 +81,7 @@ final class ExpectedTotals {
   /** Reads the totals. Finds orders by reference, so that an order placed twice counts twice. */
   List<Total> compareWithActual() {
     List<JsonObject> orders =
-        orderReferences.stream()
-            .flatMap(
-                reference ->
-                    api.list("admin/orders?tenant=" + TENANT + "&reference=" + reference).stream())
-            .toList();
+        orderReferences.stream().flatMap(reference -> api.orders(reference).stream()).toList();
     Set<String> ids =
         orders.stream().map(order -> order.getString("id")).collect(Collectors.toSet());
     Stream<JsonObject> unapplied =
@@ -113,7 +106,9 @@ final class ExpectedTotals {
   }
 
   private long availableUnits() {
-    return sum(Stream.of(Product.values()).map(product -> api.get(product.path())), "available");
+    return sum(
+        Stream.of(Product.values()).map(product -> api.get("products/" + product.sku)),
+        "available");
   }
 
   private static long sum(Stream<JsonObject> items, String field) {

@@ -17,14 +17,6 @@ enum Product {
     this.priceMinor = priceMinor;
   }
 
-  String path() {
-    return "products/" + sku;
-  }
-
-  String json() {
-    return "{\"name\":\"%s\",\"currency\":\"EUR\",\"priceMinor\":%s}".formatted(title, priceMinor);
-  }
-
   /** Returns the JSON of an order line or return line for this product. */
   String line(int quantity) {
     return "{\"sku\":\"%s\",\"quantity\":%s}".formatted(sku, quantity);

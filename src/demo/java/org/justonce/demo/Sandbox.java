@@ -5,9 +5,7 @@ import java.io.PrintStream;
 import java.net.BindException;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CountDownLatch;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.justonce.demo.provider.TestProvider;
 import org.justonce.demo.shop.Justonce;
@@ -71,19 +69,10 @@ public final class Sandbox implements AutoCloseable {
     }
   }
 
-  /** Leaves existing products alone, because somebody may have changed them in the console. */
   private static void addMissingProducts(Api api) {
-    Set<String> skus =
-        api.list("products").stream()
-            .map(product -> product.getString("sku"))
-            .collect(Collectors.toSet());
     for (Product product : Product.values()) {
-      if (!skus.contains(product.sku)) {
-        api.sendAsOperator("PUT", product.path(), product.json());
-        api.sendAsOperator(
-            "POST",
-            product.path() + "/stock-movements",
-            "{\"quantity\":%d,\"reference\":\"example-shop\"}".formatted(INITIAL_STOCK));
+      if (api.addProductIfMissing(product.sku, product.title, product.priceMinor)) {
+        api.addStock(product.sku, INITIAL_STOCK, "example-shop");
       }
     }
   }

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.justonce.demo.provider.TestProvider;
 
 /**
  * The demo's script: a coffee roaster's orders, payments and refunds, sent with duplicates. Each
@@ -26,6 +25,7 @@ import org.justonce.demo.provider.TestProvider;
 final class Scenario {
 
   private static final long POSTAGE_MINOR = 490;
+  static final String POSTAGE = "{\"label\":\"Postage\",\"amountMinor\":" + POSTAGE_MINOR + "}";
 
   private final Api api;
   private final Broker broker;
@@ -58,7 +58,7 @@ final class Scenario {
   /** Restocks the products, and returns how often the demo has now run on this server. */
   private int restock() {
     for (Product product : Product.values()) {
-      api.sendAsOperator("PUT", product.path(), product.json());
+      api.putProduct(product.sku, product.title, product.priceMinor);
     }
     int run = 1;
     while (addStock(ESPRESSO, run) != EFFECT) {
@@ -71,8 +71,7 @@ final class Scenario {
   }
 
   private Disposition addStock(Product product, int run) {
-    String body = "{\"quantity\":24,\"reference\":\"DN-%s\"}".formatted(2200 + run);
-    return api.sendAsOperator("POST", product.path() + "/stock-movements", body).disposition();
+    return api.addStock(product.sku, 24, "DN-" + (2200 + run)).disposition();
   }
 
   private void retriedOrderAndRepeatedWebhook(String reference) {
@@ -116,12 +115,7 @@ final class Scenario {
     long totalMinor = ESPRESSO.priceMinor + KETTLE.priceMinor + POSTAGE_MINOR;
     String paymentId = startCardPayment(orderId);
     Disposition byWebhook = cardProvider.pay(paymentId, /* deliversTwice= */ false).get(0);
-    Response byShop =
-        api.post(
-            "orders/" + orderId + "/payments",
-            """
-            {"provider":"%s","providerRef":"%s","amountMinor":%s,"currency":"EUR"}"""
-                .formatted(TestProvider.NAME, paymentId, totalMinor));
+    Response byShop = api.reportCardPayment(orderId, paymentId, totalMinor);
     report.printStep(
         reference,
         "card payment, by webhook and by the shop",
@@ -147,11 +141,7 @@ final class Scenario {
         reference, "refund, retried, then a new key", dispositions(responses), EFFECT, API, DOMAIN);
     totals.expectRefund(KETTLE.priceMinor);
     totals.expectSold(-1);
-    Wait.until(
-        "the end of the refund",
-        () ->
-            api.list("admin/" + path).stream()
-                .noneMatch(refund -> refund.getString("status").equals("PENDING")));
+    api.awaitRefunds(orderId);
   }
 
   private void wholesaleOrderByJms(String reference) {
@@ -160,7 +150,7 @@ final class Scenario {
         """
         {"tenant":"%s","reference":"%s","currency":"EUR","lines":[%s],
          "metadata":{"email":"purchasing@example.com","company":"Example Cafés"}}"""
-            .formatted(ExpectedTotals.TENANT, reference, ESPRESSO.line(12));
+            .formatted(Api.TENANT, reference, ESPRESSO.line(12));
     Response firstReply = broker.placeOrder(id, body);
     Response secondReply = broker.placeOrder(id, body);
     // A duplicate message id gets the first reply (201) again; a duplicate reference gets 200.
@@ -211,18 +201,14 @@ final class Scenario {
   private static String webOrder(String reference, String email, String... lines) {
     return """
         {"currency":"EUR","reference":"%s","metadata":{"email":"%s"},"lines":[%s],
-         "adjustments":[{"label":"Postage","amountMinor":%s}]}"""
-        .formatted(reference, email, String.join(",", lines), POSTAGE_MINOR);
+         "adjustments":[%s]}"""
+        .formatted(reference, email, String.join(",", lines), POSTAGE);
   }
 
   /** Returns the provider's id of the payment. */
   private String startCardPayment(String orderId) {
     cardOrderIds.add(orderId);
-    return api.post(
-            "orders/" + orderId + "/payment-requests",
-            "{\"provider\":\"" + TestProvider.NAME + "\"}")
-        .json()
-        .getString("providerPaymentId");
+    return api.startCardPayment(orderId);
   }
 
   /** Reports the transfer under each message id, and reads the results from the order's history. */

@@ -39,7 +39,7 @@ public final class TestProvider implements AutoCloseable {
   public TestProvider(int port, URI justonce, String webhookSecret, Path folder)
       throws IOException {
     store = new PaymentStore(folder);
-    webhooks = new WebhookSender(justonce.resolve("/api/v1/webhooks/" + NAME), webhookSecret);
+    webhooks = new WebhookSender(justonce, webhookSecret);
     server = new WebServer(port);
 
     ProviderApi api = new ProviderApi(store, server.address());

@@ -17,7 +17,7 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /** Sends webhooks to Justonce, signed according to Standard Webhooks 1.0. */
-final class WebhookSender {
+public final class WebhookSender {
 
   private static final String ALGORITHM = "HmacSHA256";
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -28,8 +28,8 @@ final class WebhookSender {
   private final SecretKeySpec key;
 
   /** The secret is {@code whsec_} and the key in base64. */
-  WebhookSender(URI target, String secret) {
-    this.target = target;
+  public WebhookSender(URI justonce, String secret) {
+    this.target = justonce.resolve("/api/v1/webhooks/" + TestProvider.NAME);
     this.key =
         new SecretKeySpec(
             Base64.getDecoder().decode(secret.replaceFirst("^whsec_", "")), ALGORITHM);
@@ -49,17 +49,21 @@ final class WebhookSender {
     }
   }
 
-  private boolean deliver(Event event) {
-    String body = event.body().toString();
+  /** Returns the signed request that delivers a webhook now. */
+  public HttpRequest request(String id, String body) {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(target)
             .timeout(TIMEOUT)
             .header("Content-Type", "application/json")
             .POST(HttpRequest.BodyPublishers.ofString(body));
-    signatureHeaders(event.id(), Instant.now(), body).forEach(request::header);
+    signatureHeaders(id, Instant.now(), body).forEach(request::header);
+    return request.build();
+  }
+
+  private boolean deliver(Event event) {
+    HttpRequest request = request(event.id(), event.body().toString());
     try {
-      HttpResponse<String> response =
-          http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+      HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
       String result = response.statusCode() + " " + response.body();
       if (response.statusCode() / 100 == 2) {
         event.recordDelivery(result);

@@ -5,6 +5,7 @@ import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonReader;
 import jakarta.json.spi.JsonProvider;
+import java.io.InputStream;
 import java.io.StringReader;
 import java.util.List;
 
@@ -21,12 +22,23 @@ public final class Jsons {
     return PROVIDER.createObjectBuilder();
   }
 
+  public static JsonObjectBuilder object(JsonObject initialFields) {
+    return PROVIDER.createObjectBuilder(initialFields);
+  }
+
   public static JsonArrayBuilder array(List<?> values) {
     return PROVIDER.createArrayBuilder(values);
   }
 
   public static JsonObject parse(String text) {
     try (JsonReader reader = PROVIDER.createReader(new StringReader(text))) {
+      return reader.readObject();
+    }
+  }
+
+  /** Reads the stream, and closes it. */
+  public static JsonObject read(InputStream stream) {
+    try (JsonReader reader = PROVIDER.createReader(stream)) {
       return reader.readObject();
     }
   }
