@@ -1,5 +1,6 @@
 package org.justonce.demo;
 
+import static org.justonce.client.JustonceClient.newKey;
 import static org.justonce.demo.Disposition.API;
 import static org.justonce.demo.Disposition.DOMAIN;
 import static org.justonce.demo.Disposition.EFFECT;
@@ -10,9 +11,7 @@ import static org.justonce.demo.Product.KETTLE;
 import static org.justonce.demo.Product.YIRGACHEFFE;
 
 import jakarta.json.JsonObject;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
@@ -32,7 +31,6 @@ final class Scenario {
   private final CardProvider cardProvider;
   private final ExpectedTotals totals;
   private final Report report;
-  private final List<String> cardOrderIds = new ArrayList<>();
 
   Scenario(
       Api api, Broker broker, CardProvider cardProvider, ExpectedTotals totals, Report report) {
@@ -51,8 +49,6 @@ final class Scenario {
     doubleClickAndPaymentReportedTwice("W-" + (firstNumber + 2));
     wholesaleOrderByJms("PO-" + (firstNumber + 3));
     underpaidInvoice("INV-" + (firstNumber + 4));
-    // Otherwise the server would keep polling the provider, which stops with the demo.
-    cardOrderIds.forEach(this::awaitPaymentAttemptsEnded);
   }
 
   /** Restocks the products, and returns how often the demo has now run on this server. */
@@ -75,7 +71,7 @@ final class Scenario {
   }
 
   private void retriedOrderAndRepeatedWebhook(String reference) {
-    String key = newId();
+    String key = newKey();
     String body = webOrder(reference, "ann@example.org", YIRGACHEFFE.line(2), GRINDER.line(1));
     List<Response> responses =
         Stream.generate(() -> api.post("orders", key, body)).limit(3).toList();
@@ -83,7 +79,7 @@ final class Scenario {
         reference, "order, retried twice with its key", dispositions(responses), EFFECT, API, API);
     totals.expectOrder(reference);
 
-    String paymentId = startCardPayment(responses.get(0).id());
+    String paymentId = api.startCardPayment(responses.get(0).id());
     report.printStep(
         reference,
         "card payment, webhook delivered twice",
@@ -96,7 +92,7 @@ final class Scenario {
   }
 
   private void doubleClickAndPaymentReportedTwice(String reference) {
-    String key = newId();
+    String key = newKey();
     String body = webOrder(reference, "ben@example.org", ESPRESSO.line(1), KETTLE.line(1));
     CompletableFuture<Response> secondClick =
         CompletableFuture.supplyAsync(() -> api.post("orders", key, body));
@@ -113,7 +109,7 @@ final class Scenario {
 
     String orderId = responses.get(0).id();
     long totalMinor = ESPRESSO.priceMinor + KETTLE.priceMinor + POSTAGE_MINOR;
-    String paymentId = startCardPayment(orderId);
+    String paymentId = api.startCardPayment(orderId);
     Disposition byWebhook = cardProvider.pay(paymentId, /* deliversTwice= */ false).get(0);
     Response byShop = api.reportCardPayment(orderId, paymentId, totalMinor);
     report.printStep(
@@ -129,7 +125,7 @@ final class Scenario {
   }
 
   private void returnTheKettle(String reference, String orderId) {
-    String key = newId();
+    String key = newKey();
     String path = "orders/" + orderId + "/refunds";
     String body =
         """
@@ -145,7 +141,7 @@ final class Scenario {
   }
 
   private void wholesaleOrderByJms(String reference) {
-    String id = newId();
+    String id = newKey();
     String body =
         """
         {"tenant":"%s","reference":"%s","currency":"EUR","lines":[%s],
@@ -167,7 +163,7 @@ final class Scenario {
     report.printStep(
         reference,
         "bank transfer by JMS, resent, then a new id",
-        reportTransfer(firstReply.id(), reference, totalMinor, "pay-" + id, "pay-" + id, newId()),
+        reportTransfer(firstReply.id(), reference, totalMinor, "pay-" + id, "pay-" + id, newKey()),
         EFFECT,
         MESSAGE,
         DOMAIN);
@@ -187,7 +183,7 @@ final class Scenario {
     report.printStep(reference, "invoice of 280.00", List.of(invoice.disposition()), EFFECT);
     totals.expectOrder(reference);
 
-    String id = newId();
+    String id = newKey();
     long paidMinor = 26_500;
     report.printStep(
         reference,
@@ -203,12 +199,6 @@ final class Scenario {
         {"currency":"EUR","reference":"%s","metadata":{"email":"%s"},"lines":[%s],
          "adjustments":[%s]}"""
         .formatted(reference, email, String.join(",", lines), POSTAGE);
-  }
-
-  /** Returns the provider's id of the payment. */
-  private String startCardPayment(String orderId) {
-    cardOrderIds.add(orderId);
-    return api.startCardPayment(orderId);
   }
 
   /** Reports the transfer under each message id, and reads the results from the order's history. */
@@ -246,19 +236,7 @@ final class Scenario {
     };
   }
 
-  private void awaitPaymentAttemptsEnded(String orderId) {
-    Wait.until(
-        "the server to look a payment up at its provider",
-        () ->
-            api.list("admin/orders/" + orderId + "/payment-requests").stream()
-                .noneMatch(attempt -> attempt.isNull("endedAt")));
-  }
-
   private static List<Disposition> dispositions(List<Response> responses) {
     return responses.stream().map(Response::disposition).toList();
-  }
-
-  private static String newId() {
-    return UUID.randomUUID().toString();
   }
 }
