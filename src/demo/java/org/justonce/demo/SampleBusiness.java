@@ -2,10 +2,8 @@ package org.justonce.demo;
 
 import static java.time.temporal.ChronoUnit.DAYS;
 
-import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
-import jakarta.json.JsonString;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -21,32 +19,21 @@ import org.justonce.demo.web.Jsons;
  * can be used again. The file's days count from the placing of each order, so that a later run
  * sends the same events. They become value dates in the journal: the server dates all else itself.
  */
-final class SampleBusiness {
+record SampleBusiness(JsonObject business, Api api, Broker broker, CardProvider cardProvider) {
 
   /** An order that reserves stock must expire within 14 days. */
   private static final int RESERVATION_DAYS = 13;
 
   private static final int EVIDENCE_DAYS = 9;
-
-  private final JsonObject business;
-  private final Api api;
-  private final Broker broker;
-  private final CardProvider cardProvider;
-
-  SampleBusiness(JsonObject business, Api api, Broker broker, CardProvider cardProvider) {
-    this.business = business;
-    this.api = api;
-    this.broker = broker;
-    this.cardProvider = cardProvider;
-  }
+  private static final String DELIVERY_NOTE = "DN-1180";
 
   /** Returns the number of orders that it has placed. */
   int sendMissing() {
     for (JsonObject product : Jsons.objects(business, "products")) {
       String sku = product.getString("sku");
       api.addProductIfMissing(sku, product.getString("name"), product.getInt("priceMinor"));
-      if (!api.contains("products/" + sku + "/stock-movements", "reference", "DN-1180")) {
-        api.addStock(sku, product.getInt("stock"), "DN-1180");
+      if (!api.contains("products/" + sku + "/stock-movements", "reference", DELIVERY_NOTE)) {
+        api.addStock(sku, product.getInt("stock"), DELIVERY_NOTE);
       }
     }
     int placed = 0;
@@ -77,7 +64,7 @@ final class SampleBusiness {
     String key = JustonceClient.newKey();
     String body = order.build().toString();
     Response response = api.post("orders", key, body);
-    if (hasDuplicate(plan, "api")) {
+    if (plan.getBoolean("orderRetried", false)) {
       api.post("orders", key, body);
     }
     return response.json();
@@ -92,7 +79,7 @@ final class SampleBusiness {
         reportTransfer(plan.getJsonObject("transfer"), order);
       } else if (plan.containsKey("cardDaysAgo")) {
         String paymentId = api.startCardPayment(order.getString("id"));
-        cardProvider.actWithoutWebhook(paymentId, "pay", 0);
+        cardProvider.actWithoutWebhook(paymentId, "pay", /* earlierActions= */ 0);
         sendWebhook("payment.settled", order, plan.getInt("cardDaysAgo"), money(order, paymentId));
       }
     }
@@ -105,10 +92,10 @@ final class SampleBusiness {
   }
 
   private void repeatPayment(JsonObject plan, JsonObject order, String paymentId) {
-    if (hasDuplicate(plan, "message") && !has(order, "stoppedBy", "message")) {
+    if (plan.getBoolean("webhookRepeated", false) && !has(order, "stoppedBy", "message")) {
       sendWebhook("payment.settled", order, plan.getInt("cardDaysAgo"), money(order, paymentId));
     }
-    if (hasDuplicate(plan, "domain") && !has(order, "stoppedBy", "domain")) {
+    if (plan.getBoolean("alsoReportedByShop", false) && !has(order, "stoppedBy", "domain")) {
       api.reportCardPayment(order.getString("id"), paymentId, order.getInt("totalMinor"));
     }
   }
@@ -122,11 +109,11 @@ final class SampleBusiness {
       api.post("orders/" + order.getString("id") + "/refunds", plan.get("refund").toString());
       api.awaitRefunds(order.getString("id"));
     } else if (plan.containsKey("providerRefundDaysAgo")) {
-      cardProvider.actWithoutWebhook(paymentId, "refund", 1);
+      cardProvider.actWithoutWebhook(paymentId, "refund", /* earlierActions= */ 1);
       data.add("refundRef", paymentId + "-refund-1");
       sendWebhook("payment.refunded", order, plan.getInt("providerRefundDaysAgo"), data);
     } else if (plan.containsKey("disputeDaysAgo")) {
-      cardProvider.actWithoutWebhook(paymentId, "dispute", 1);
+      cardProvider.actWithoutWebhook(paymentId, "dispute", /* earlierActions= */ 1);
       data.add("disputeRef", paymentId + "-dispute").add("reason", "product_not_received");
       data.add("dueBy", placedAt(order).plus(EVIDENCE_DAYS, DAYS).toString());
       sendWebhook("payment.disputed", order, plan.getInt("disputeDaysAgo"), data);
@@ -184,11 +171,5 @@ final class SampleBusiness {
   /** Whether the order's history has an entry with one of these values in the field. */
   private boolean has(JsonObject order, String field, String... values) {
     return api.contains("admin/orders/" + order.getString("id") + "/history", field, values);
-  }
-
-  /** Whether the plan wants a duplicate that this layer stops. */
-  private static boolean hasDuplicate(JsonObject plan, String layer) {
-    return plan.get("duplicates") instanceof JsonArray layers
-        && layers.getValuesAs(JsonString::getString).contains(layer);
   }
 }
