@@ -3,7 +3,17 @@
 <facelet-taglib xmlns="https://jakarta.ee/xml/ns/jakartaee" version="4.0">
   <namespace>justonce</namespace>
   <tag>
-    <description>The form above a list, around its fields. Its values stand in the address.</description>
+    <description>The tabs of a list, beside its filter in a div "listbar": name, of a choice of that filter; options; optional: usual and titles, as for a choice.</description>
+    <tag-name>tabs</tag-name>
+    <source>parts/tabs.xhtml</source>
+  </tag>
+  <tag>
+    <description>The menu of a page's exports, around their links. It joins the "listbar".</description>
+    <tag-name>files</tag-name>
+    <source>parts/files.xhtml</source>
+  </tag>
+  <tag>
+    <description>The filter button of a list, around its fields. Their values stand in the address, and become chips.</description>
     <tag-name>filter</tag-name>
     <source>parts/filter.xhtml</source>
   </tag>
@@ -13,7 +23,7 @@
     <source>parts/text.xhtml</source>
   </tag>
   <tag>
-    <description>A choice of a filter: name, label, options; optional: usual, the option without which there is "Any", and asWritten.</description>
+    <description>A choice of a filter: name, label, options; optional: usual, the option without which there is "All"; asWritten, or titles, one for each option.</description>
     <tag-name>choice</tag-name>
     <source>parts/choice.xhtml</source>
   </tag>
@@ -33,7 +43,7 @@
     <source>parts/lately.xhtml</source>
   </tag>
   <tag>
-    <description>A page of a list, around columns that show "row": of, a bean with items and next; none, what stands in place of no rows; optional: files.</description>
+    <description>A page of a list, around columns that show "row": of, a bean with items and next; none and how, which say in place of no rows that there are none, and how one gets there; optional: files.</description>
     <tag-name>list</tag-name>
     <source>parts/list.xhtml</source>
   </tag>
@@ -43,7 +53,7 @@
     <source>parts/pages.xhtml</source>
   </tag>
   <tag>
-    <description>The columns of a list or table of orders; optional: sorted, if the server can sort it; open, to add what is needed to collect the money; searched, to add the customer.</description>
+    <description>The columns of a list or table of orders: table, all its rows; optional: sorted, if the server can sort it; open, to add what is needed to collect the money.</description>
     <tag-name>orders</tag-name>
     <source>parts/orders.xhtml</source>
   </tag>
@@ -73,7 +83,7 @@
     <source>parts/banner.xhtml</source>
   </tag>
   <tag>
-    <description>A form that changes something, opened by a button beside the title unless it is the main one: form, its id; title; optional: when, main, direct (for one button without fields), to (an address in place of the page's own).</description>
+    <description>A form that changes something, opened from the menu "More": form, its id; title; optional: when; main, to show it in the page; button, "primary" or "plain", to open it from a button beside the title; direct, for one button without fields; to, an address in place of the page's own. Only the first main form or primary button counts. A link of the class "action" joins the menu too.</description>
     <tag-name>action</tag-name>
     <source>parts/action.xhtml</source>
   </tag>
@@ -113,7 +123,7 @@
     <source>parts/order.xhtml</source>
   </tag>
   <tag>
-    <description>Charts, each with its numbers as a table: charts.</description>
+    <description>Charts, each with its numbers as a table: charts; optional: daily, for bars by day.</description>
     <tag-name>charts</tag-name>
     <source>parts/charts.xhtml</source>
   </tag>
@@ -130,5 +140,20 @@
   <tag>
     <tag-name>plain</tag-name>
     <source>parts/plain.xhtml</source>
+  </tag>
+  <tag>
+    <description>An icon beside a text: name, from PrimeIcons.</description>
+    <tag-name>icon</tag-name>
+    <source>parts/icon.xhtml</source>
+  </tag>
+  <tag>
+    <description>A customer in one line: names, from the bean "customers".</description>
+    <tag-name>customer</tag-name>
+    <source>parts/customer.xhtml</source>
+  </tag>
+  <tag>
+    <description>When the evidence of a dispute is due, and whether that has passed: dispute.</description>
+    <tag-name>deadline</tag-name>
+    <source>parts/deadline.xhtml</source>
   </tag>
 </facelet-taglib>

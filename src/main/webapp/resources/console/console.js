@@ -1,10 +1,10 @@
-/* What all pages do: the menu, the search key, folded parts, copy buttons, charts, updates. */
+/* What all pages do: the menu, the search key, dropdowns, copy buttons, charts, updates. */
 (() => {
-  const wide = matchMedia('(min-width: 56.01rem)');
-
   const menu = document.querySelector('button.menu');
   menu.addEventListener('click', () =>
     menu.setAttribute('aria-expanded', document.getElementById('menu').classList.toggle('shown')));
+
+  document.querySelector('#menu details a:not([aria-current="false"])')?.closest('details').toggleAttribute('open');
 
   document.addEventListener('keydown', key => {
     if (key.key === '/' && !key.ctrlKey && !key.metaKey && !key.target.matches('input, select')) {
@@ -14,10 +14,15 @@
     }
   });
 
-  /* a telephone shows the list first, and the filter on a tap */
-  const foldFilters = () => document.querySelectorAll('details.filter').forEach(filter => filter.open = wide.matches);
-  wide.addEventListener('change', foldFilters);
-  foldFilters();
+  /* A dropdown closes on Escape, and when a click or the focus goes elsewhere. */
+  const openDropdowns = () => document.querySelectorAll('.dropdown[open]');
+  for (const type of ['click', 'focusin']) {
+    document.addEventListener(type, event => openDropdowns().forEach(dropdown => dropdown.open = dropdown.contains(event.target)));
+  }
+  document.addEventListener('keydown', key => key.key === 'Escape' && openDropdowns().forEach(dropdown => {
+    dropdown.open = false;
+    dropdown.querySelector('summary').focus();
+  }));
 
   for (const link of document.querySelectorAll('.quick a')) {
     if (link.href === location.href) {
@@ -40,7 +45,7 @@
     if (!['', '–'].includes(text.textContent)) {
       const button = Object.assign(document.createElement('button'), {type: 'button', className: 'copy'});
       const say = word => {
-        button.dataset.says = word;
+        button.dataset.says = button.title = word;
         button.setAttribute('aria-label', `${word} ${text.tagName === 'PRE' ? 'the text' : text.textContent}`);
       };
       button.addEventListener('click', async () => {
@@ -63,22 +68,32 @@
   /* lines differ in their dashes too, for who cannot tell colours */
   const LINES = [['accent', [], 2.5], ['open', [6, 3], 1.5], ['muted', [2, 3], 1.5]];
 
+  const BARS = ['accent', 'edge', 'bad'];
+  const shortDay = day => new Date(day).toLocaleDateString('en-GB', {day: 'numeric', month: 'short', timeZone: 'UTC'});
+
   window.justonceChart = function () {
     const chart = this.cfg.config;
+    const hasBars = this.jq.closest('.bars').length > 0;
     const text = () => colour('muted');
     chart.data.datasets.forEach((course, place) => {
       const [name, borderDash, borderWidth] = LINES[place];
-      const own = () => colour(name);
-      Object.assign(course, {borderColor: own, pointBackgroundColor: own, backgroundColor: 'transparent', borderDash, borderWidth, pointRadius: place ? 0 : 2});
+      const own = () => colour(hasBars ? BARS[place] : name);
+      Object.assign(course, hasBars ? {backgroundColor: own, borderRadius: 3, maxBarThickness: 32}
+        : {borderColor: own, pointBackgroundColor: own, backgroundColor: 'transparent', borderDash, borderWidth, pointRadius: place ? 0 : 2});
     });
+    if (hasBars) {
+      chart.type = 'bar';
+      chart.data.labels = chart.data.labels.map(shortDay);
+    }
+    Chart.defaults.font.family = getComputedStyle(document.body).fontFamily;
     chart.options = {
       animation: false,
       maintainAspectRatio: false,
       interaction: {mode: 'index', intersect: false},
-      plugins: {legend: {display: chart.data.datasets.length > 1, position: 'bottom', labels: {color: text(), boxHeight: 0}}},
+      plugins: {legend: {display: chart.data.datasets.length > 1, position: 'bottom', labels: {color: text(), ...hasBars ? {boxWidth: 12} : {boxHeight: 0}}}},
       scales: {
-        x: {title: {display: true, text: chart.axis, color: text}, ticks: {color: text, maxRotation: 0, maxTicksLimit: 8, autoSkipPadding: 16}, grid: {display: false}},
-        y: {beginAtZero: true, suggestedMax: 1, ticks: {color: text, precision: 0, maxTicksLimit: 5}, grid: {color: () => colour('line')}}
+        x: {stacked: hasBars, title: {display: !hasBars, text: chart.axis, color: text}, ticks: {color: text, maxRotation: 0, maxTicksLimit: 8, autoSkipPadding: 16}, grid: {display: false}},
+        y: {stacked: hasBars, bounds: hasBars ? 'data' : 'ticks', beginAtZero: true, suggestedMax: 1, border: {display: false}, ticks: {color: text, includeBounds: !hasBars, precision: 0, maxTicksLimit: 5}, grid: {color: () => colour('line')}}
       }
     };
   };

@@ -15,32 +15,49 @@
     }
   });
 
-  /* a form that is not the main one opens below the title, from a button beside it */
+  /* A page has one main action: a form that is always shown, or else a button beside the title. A menu has the others. */
+  const toolbar = document.querySelector('.toolbar');
+  const more = document.querySelector('.more');
+  const [mainForm, ...lesserForms] = document.querySelectorAll('.action.main');
+  lesserForms.forEach(form => form.classList.replace('main', 'panel'));
+
+  const place = (control, {button: kind}) => {
+    if (kind === 'plain' || kind === 'primary' && !mainForm && !toolbar.querySelector('.primary')) {
+      (control.querySelector('button') ?? control).classList.add('button', kind);
+      more.before(control);
+    } else {
+      more.querySelector('.items').append(control);
+      more.hidden = false;
+    }
+  };
+
+  /* Such a button opens its form below the title. */
   const panels = new Map();
   const show = chosen => panels.forEach((button, form) =>
     button.setAttribute('aria-expanded', form.classList.toggle('shown', form === chosen)));
 
-  for (const form of document.querySelectorAll('.action:is(.panel, .direct)')) {
-    if (form.matches('.direct')) {
-      document.querySelector('.toolbar').append(form);
+  for (const form of document.querySelectorAll('.action:is(.panel, .direct), a.action')) {
+    if (!form.matches('.panel')) {
+      place(form, form.dataset);
       continue;
     }
     const button = Object.assign(document.createElement('button'), {type: 'button', textContent: form.querySelector('h2').textContent});
     const cancel = Object.assign(document.createElement('button'), {type: 'button', textContent: 'Close'});
     button.setAttribute('aria-controls', form.id);
     button.addEventListener('click', () => {
-      show(form.matches('.shown') ? null : form);
+      show(form);
       const first = form.querySelector('input:not([type="hidden"]), select, button');
       first.focus();
       first.select?.();
+      more.open = false;
     });
     cancel.addEventListener('click', () => {
       show(null);
-      button.focus();
+      (more.contains(button) ? more.querySelector('summary') : button).focus();
     });
     form.append(cancel);
     panels.set(form, button);
-    document.querySelector('.toolbar').append(button);
+    place(button, form.dataset);
     document.querySelector('.panels').append(form);
   }
   show(document.querySelector('.action.panel.shown'));

@@ -1,4 +1,4 @@
-/* Tables and facts: what says nothing is marked, columns sort and fit, and rows are ticked together. */
+/* Tables and facts: what says nothing is marked, rows are links, columns sort and fit, and rows are ticked together. */
 (() => {
   const textOf = cell => [...cell.childNodes]
     .filter(node => !node.classList?.contains('ui-column-title'))
@@ -10,6 +10,20 @@
       if (cell.tagName === 'DD') {
         cell.previousElementSibling.classList.add('nothing');
       }
+    }
+  }
+
+  /* A click on a row follows the link that names it, unless the click was to select text. */
+  for (const row of document.querySelectorAll('main .ui-datatable tbody tr')) {
+    const link = row.querySelector('td:not(.choose)')?.querySelector('a');
+    if (link) {
+      link.classList.add('target');
+      row.classList.add('linked');
+      row.addEventListener('click', click => {
+        if (!click.target.closest('a, button, .choose') && getSelection().isCollapsed) {
+          click.ctrlKey || click.metaKey ? open(link.href) : link.click();
+        }
+      });
     }
   }
 
@@ -74,12 +88,12 @@
   const boxes = [...document.querySelectorAll('.tick input')];
   boxes.forEach(box => box.checked = box.dataset.checked === 'true' || boxes.length === 1);
   if (boxes.length > 1) {
-    const all = Object.assign(document.createElement('button'), {type: 'button', className: 'small', textContent: 'Select all'});
+    const all = Object.assign(document.createElement('button'), {type: 'button', textContent: 'Select all'});
     all.addEventListener('click', () => {
       const tick = boxes.some(box => !box.checked);
       boxes.forEach(box => box.checked = tick);
       all.textContent = tick ? 'Select none' : 'Select all';
     });
-    document.querySelector('.list > .tools').prepend(all);
+    document.querySelector('.listbar .filter').before(all);
   }
 })();

@@ -39,6 +39,11 @@ public class Attention {
         .sum();
   }
 
+  /** Returns how many items on all pages of a menu group need an operator. */
+  public long countIn(Menu.Group group) {
+    return group.entries().stream().mapToLong(entry -> count(entry.page())).sum();
+  }
+
   /** Returns the concerns that link to the current page with a different filter. */
   public List<Concern> getOnCurrentPage() {
     return getAll().stream()

@@ -12,6 +12,7 @@ import org.justonce.application.paging.Paging;
 import org.justonce.application.paging.Sort;
 import org.justonce.application.paging.TimeRange;
 import org.justonce.application.paging.TimeSlice;
+import org.justonce.console.page.Amounts;
 import org.justonce.console.page.Concern;
 import org.justonce.console.page.PageUrls;
 import org.justonce.inquiry.Backlogs;
@@ -42,43 +43,62 @@ class BusinessConcerns {
   @Inject private Backlogs backlogs;
   @Inject private RefundService refunds;
 
+  /** Returns the concerns of an operator below the role ops. */
   List<Concern> find() {
-    TenantScope scope = CurrentCaller.scope();
-    PaymentList.Filter unapplied =
-        new PaymentList.Filter(
-            Payment.Status.UNAPPLIED, null, null, null, null, TimeRange.UNBOUNDED, false);
-    return Stream.of(
-            pendingApprovals(),
-            unassignedReversals(),
-            overrefundedOrders(),
-            expiringAuthorizations(),
-            concern(
-                payments.page(unapplied, OLDEST_FIRST).stream().map(PaymentView::at),
-                "unapplied payment",
-                "Finance applies the money to an order, or refunds it.",
-                "payments.xhtml?status=UNAPPLIED"),
-            concern(
-                refunds
-                    .list(scope, RefundStatus.PENDING, TimeSlice.oldestFirst(null), MAX_COUNT)
-                    .stream()
-                    .filter(RefundView::needsOperator)
-                    .map(RefundView::requestedAt),
-                "manual refund",
-                "Finance checks the provider's dashboard, and records the result.",
-                "refunds.xhtml?status=PENDING"),
-            concern(
-                disputes
-                    .page(scope, DisputeList.State.OPEN, TimeRange.UNBOUNDED, OLDEST_FIRST)
-                    .stream()
-                    .map(DisputeList.Row::at),
-                "open dispute",
-                "Send your evidence to the provider before it is due.",
-                "disputes.xhtml"))
-        .filter(concern -> concern.count() > 0)
-        .toList();
+    List<Instant> manualRefundTimes =
+        refunds
+            .list(
+                CurrentCaller.scope(), RefundStatus.PENDING, TimeSlice.oldestFirst(null), MAX_COUNT)
+            .stream()
+            .filter(RefundView::needsOperator)
+            .map(RefundView::requestedAt)
+            .toList();
+    return find(manualRefundTimes).filter(concern -> concern.count() > 0).toList();
   }
 
-  Concern pendingApprovals() {
+  /** Returns all kinds of concerns, also those with nothing to count. */
+  Stream<Concern> find(List<Instant> manualRefundTimes) {
+    return Stream.of(
+        unappliedPayments(),
+        concern(
+                manualRefundTimes.stream(),
+                "refund",
+                "Finance checks the provider's dashboard, and records the result.",
+                "refunds.xhtml?status=PENDING")
+            .urgent((manualRefundTimes.size() == 1 ? " needs" : " need") + " manual action"),
+        pendingApprovals(),
+        unassignedReversals(),
+        overrefundedOrders(),
+        expiringAuthorizations(),
+        concern(
+            disputes
+                .page(
+                    CurrentCaller.scope(),
+                    DisputeList.State.OPEN,
+                    TimeRange.UNBOUNDED,
+                    OLDEST_FIRST)
+                .stream()
+                .map(DisputeList.Row::at),
+            "open dispute",
+            "Send your evidence to the provider before it is due.",
+            "disputes.xhtml"));
+  }
+
+  private Concern unappliedPayments() {
+    PaymentList.Filter filter =
+        new PaymentList.Filter(
+            Payment.Status.UNAPPLIED, null, null, null, null, TimeRange.UNBOUNDED, false);
+    List<PaymentView> unapplied = payments.page(filter, OLDEST_FIRST);
+    String sums = Amounts.formatSums(unapplied, PaymentView::currency, PaymentView::amountMinor);
+    return concern(
+            unapplied.stream().map(PaymentView::at),
+            "unapplied payment",
+            "Finance applies the money to an order, or refunds it.",
+            "payments.xhtml?status=UNAPPLIED")
+        .urgent(": " + sums);
+  }
+
+  private Concern pendingApprovals() {
     TenantScope scope = CurrentCaller.scope();
     return concern(
         approvals
@@ -90,17 +110,17 @@ class BusinessConcerns {
         "approvals.xhtml");
   }
 
-  Concern unassignedReversals() {
+  private Concern unassignedReversals() {
     List<UnassignedReversal> found =
         backlogs.unassignedReversals(CurrentCaller.scope(), OLDEST_FIRST);
     return concern(
         found.stream().map(UnassignedReversal::at),
-        "unassigned reversal",
+        "unassigned refund or dispute",
         "Finance says which orders each refund or dispute belongs to. The link opens the oldest.",
         PageUrls.of("payment", "id", found.isEmpty() ? "" : found.get(0).paymentId()));
   }
 
-  Concern overrefundedOrders() {
+  private Concern overrefundedOrders() {
     return concern(
         orders.overRefundedOrders(OLDEST_FIRST).stream().map(OrderList.Row::at),
         "overrefunded order",
@@ -108,12 +128,9 @@ class BusinessConcerns {
         "orders.xhtml?overdrawn=true");
   }
 
-  Concern expiringAuthorizations() {
-    OrderList.Filter filter =
-        new OrderList.Filter(
-            TenantScope.ALL, OrderList.State.LAPSING, null, null, null, null, TimeRange.UNBOUNDED);
+  private Concern expiringAuthorizations() {
     return concern(
-        orders.page(filter, OLDEST_FIRST).stream().map(OrderList.Row::at),
+        orders.inState(OrderList.State.LAPSING, OLDEST_FIRST).stream().map(OrderList.Row::at),
         "lapsing authorization",
         "The money is released within a day. Capture it, or cancel the order.",
         "orders.xhtml?status=LAPSING");

@@ -10,13 +10,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.justonce.admin.DeadLetterFigures;
-import org.justonce.admin.UnresolvedPayments;
+import org.justonce.admin.ManualRefunds;
 import org.justonce.application.job.JobReadiness;
 import org.justonce.console.messages.QueuesPage;
-import org.justonce.console.page.Amounts;
 import org.justonce.console.page.Concern;
 import org.justonce.console.page.PageUrls;
 import org.justonce.idempotency.FailFastCause;
@@ -54,7 +52,7 @@ class ConcernFinder {
   @Inject private FailFastSwitch failFast;
   @Inject private IdempotencyRecords idempotencyRecords;
   @Inject private Figures gauges;
-  @Inject private UnresolvedPayments unresolvedPayments;
+  @Inject private ManualRefunds manualRefunds;
   @Inject private Backlogs backlogs;
   @Inject private PaymentProviders providers;
   @Inject private WorkItemStore providerCalls;
@@ -81,12 +79,7 @@ class ConcernFinder {
           .map(RecoveriesPage::concern)
           .forEach(allConcerns::add);
       Stream.of(
-              moneyConcerns(),
-              Stream.of(
-                  businessConcerns.pendingApprovals(),
-                  businessConcerns.unassignedReversals(),
-                  businessConcerns.overrefundedOrders(),
-                  businessConcerns.expiringAuthorizations()),
+              businessConcerns.find(manualRefunds.requestTimes()),
               providerConcerns(),
               workQueueConcerns(),
               keyAndMessageConcerns())
@@ -185,30 +178,6 @@ class ConcernFinder {
                     true));
   }
 
-  private Stream<Concern> moneyConcerns() {
-    Backlog unapplied = backlogs.unappliedPayments();
-    List<Instant> refunds = unresolvedPayments.unresolvedRefundTimes();
-    return Stream.of(
-        new Concern(
-            Concern.countWithNoun(unapplied.count(), "unapplied payment")
-                + ": "
-                + formatTotals(unresolvedPayments.unappliedTotals()),
-            unapplied.count(),
-            unapplied.since(),
-            "Apply the money to an order, or refund it.",
-            "payments.xhtml?status=UNAPPLIED",
-            true),
-        new Concern(
-            Concern.countWithNoun(refunds.size(), "refund")
-                + (refunds.size() == 1 ? " needs" : " need")
-                + " manual action",
-            refunds.size(),
-            refunds.isEmpty() ? null : refunds.get(0),
-            "Check the provider's dashboard, then record the result.",
-            "refunds.xhtml?status=PENDING",
-            true));
-  }
-
   private Stream<Concern> providerConcerns() {
     Instant now = StoredInstant.now();
     return Stream.of(
@@ -217,11 +186,6 @@ class ConcernFinder {
             "duplicate refund",
             "A provider made two refunds for one request. Ask the customer to return one.",
             "provider-events.xhtml?reason=REFUND_DOUBLED"),
-        concern(
-            backlogs.openDisputes(),
-            "open dispute",
-            "Respond at the provider before the evidence is due.",
-            "disputes.xhtml"),
         concern(
             backlogs.failingProviders(now.minus(Duration.ofMinutes(5))),
             "unreachable payment provider",
@@ -261,16 +225,6 @@ class ConcernFinder {
                         : "the provider is slow or limits our requests"),
             page,
             false));
-  }
-
-  private static String formatTotals(List<UnresolvedPayments.UnappliedTotal> unapplied) {
-    return unapplied.stream()
-        .map(
-            total ->
-                total.currency() == null
-                    ? total.count() + " with an unreadable amount"
-                    : Amounts.format(total.sumMinor(), total.currency()))
-        .collect(Collectors.joining(", "));
   }
 
   private Stream<Concern> keyAndMessageConcerns() {

@@ -4,9 +4,7 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.time.LocalDate;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.justonce.application.BusinessTime;
@@ -26,7 +24,6 @@ public class HoursPage {
 
   @Inject private HourlyStatisticsStore store;
 
-  private final Map<HourlyStatistic, Chart> charts = new EnumMap<>(HourlyStatistic.class);
   private LocalDate day = BusinessTime.today();
 
   /** Reads the {@code day} parameter, which defaults to today. */
@@ -53,15 +50,7 @@ public class HoursPage {
     return Stream.of(HourlyStatistic.values()).map(this::chart).toList();
   }
 
-  public List<Chart> getMainCharts() {
-    return List.of(chart(HourlyStatistic.ORDERS_PLACED), chart(HourlyStatistic.PAYMENTS_RECEIVED));
-  }
-
   private Chart chart(HourlyStatistic statistic) {
-    return charts.computeIfAbsent(statistic, this::buildChart);
-  }
-
-  private Chart buildChart(HourlyStatistic statistic) {
     boolean isToday = day.equals(BusinessTime.today());
     return Chart.ofDays(
         new Labels().of(statistic),

@@ -14,51 +14,59 @@ public class Menu {
   private static final List<Group> GROUPS =
       List.of(
           new Group(
-              "Today", List.of(entry("Overview", "index"), entry("Figures by hour", "hours"))),
-          new Group(
               "Business",
+              null,
               List.of(
-                  entry("Orders", "orders", "order"),
-                  entry("Payments", "payments", "payment"),
-                  entry("Refunds", "refunds", "refund"),
-                  entry("Approvals", "approvals", "approval"),
-                  entry("Disputes", "disputes"),
-                  entry("Statement", "statement"),
-                  entry("Journal", "journal"),
-                  entry("Daily totals", "money", "money-day"),
-                  entry("Products", "products", "product", "product-import"))),
+                  entry("Overview", "home", "index"),
+                  entry("Orders", "shopping-bag", "orders", "order"),
+                  entry("Payments", "credit-card", "payments", "payment"),
+                  entry("Refunds", "undo", "refunds", "refund"),
+                  entry("Disputes", "flag", "disputes"),
+                  entry("Approvals", "check-square", "approvals", "approval"),
+                  entry("Accounting", "book", "statement", "journal", "money", "money-day"),
+                  entry("Products", "box", "products", "product", "product-import"))),
           new Group(
               "Inbound",
+              "inbox",
               List.of(
-                  entry("Idempotency keys", "records", "record"),
-                  entry("Queues", "queues"),
-                  entry("Messages", "inbox"),
-                  entry("Failed messages", "message-failures", "closed-message"),
-                  entry("Dead letters", "dead-letters", "dead-letter"),
-                  entry("Payment providers", "providers", "provider"),
-                  entry("Provider events", "provider-events", "provider-event"))),
+                  entry("Payment providers", null, "providers", "provider"),
+                  entry("Provider events", null, "provider-events", "provider-event"),
+                  entry("Idempotency keys", null, "records", "record"),
+                  entry("Queues", null, "queues"),
+                  entry("Messages", null, "inbox"),
+                  entry("Failed messages", null, "message-failures", "closed-message"),
+                  entry("Dead letters", null, "dead-letters", "dead-letter"))),
           new Group(
               "Outbound",
+              "send",
               List.of(
-                  entry("Events", "outbox", "outbox-event", "resends"),
-                  entry("Webhook endpoints", "endpoints", "endpoint", "delivery"))),
+                  entry("Events", null, "outbox", "outbox-event", "resends"),
+                  entry("Webhook endpoints", null, "endpoints", "endpoint", "delivery"))),
           new Group(
               "System",
+              "cog",
               List.of(
-                  entry("This node", "node"),
-                  entry("Stop orders", "fail-fast"),
-                  entry("Recoveries", "recoveries"),
-                  entry("API keys", "api-keys", "api-key"),
-                  entry("Audit log", "audit"))));
+                  entry("This node", null, "node"),
+                  entry("Figures by hour", null, "hours"),
+                  entry("Stop orders", null, "fail-fast"),
+                  entry("Recoveries", null, "recoveries"),
+                  entry("API keys", null, "api-keys", "api-key"),
+                  entry("Audit log", null, "audit"))));
 
-  public record Group(String title, List<Entry> entries) {}
+  /**
+   * A part of the menu.
+   *
+   * @param icon the PrimeIcons name of a group that folds; null for one that is always open
+   */
+  public record Group(String title, String icon, List<Entry> entries) {}
 
   /**
    * A menu link.
    *
+   * @param icon a PrimeIcons name; null in a group that folds
    * @param pages the link's target, followed by the detail pages that belong to it
    */
-  public record Entry(String label, List<String> pages) {
+  public record Entry(String label, String icon, List<String> pages) {
 
     /** Returns the link's target. */
     public String page() {
@@ -70,8 +78,8 @@ public class Menu {
     }
   }
 
-  private static Entry entry(String label, String... pages) {
-    return new Entry(label, Stream.of(pages).map(page -> page + ".xhtml").toList());
+  private static Entry entry(String label, String icon, String... pages) {
+    return new Entry(label, icon, Stream.of(pages).map(page -> page + ".xhtml").toList());
   }
 
   /** Returns the menu without the pages that the operator may not open. */
@@ -81,6 +89,7 @@ public class Menu {
             group ->
                 new Group(
                     group.title(),
+                    group.icon(),
                     group.entries().stream()
                         .filter(entry -> Access.mayOpen(CurrentCaller.get(), entry.page()))
                         .toList()))

@@ -3,35 +3,48 @@ package org.justonce.console;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
+import java.time.LocalDate;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import org.justonce.accounting.report.DailyTotals;
-import org.justonce.accounting.report.ReconciliationReport;
+import java.util.stream.Stream;
+import org.justonce.accounting.journal.JournalQueries;
+import org.justonce.accounting.journal.Statement;
+import org.justonce.accounting.journal.StatementFigure;
+import org.justonce.accounting.report.ReportPeriod;
 import org.justonce.application.BusinessTime;
+import org.justonce.application.paging.Paging;
+import org.justonce.application.paging.Sort;
+import org.justonce.console.orders.DailyChart;
+import org.justonce.console.page.Amounts;
 import org.justonce.console.page.Chart;
+import org.justonce.console.page.Concern;
+import org.justonce.console.page.ConsolePage;
 import org.justonce.inquiry.HourlyStatistic;
 import org.justonce.inquiry.HourlyStatisticsStore;
+import org.justonce.order.query.OrderList;
 import org.justonce.platform.Database;
 import org.justonce.platform.StoreFailure;
 import org.justonce.security.CurrentCaller;
-import org.justonce.security.Roles;
 
-/**
- * Today's figures on the first page of the console. The page opens also when they cannot be read.
- */
+/** The figures on the first page of the console. The page opens also when they cannot be read. */
 @Named("overview")
 @RequestScoped
 public class OverviewPage {
 
-  @Inject private ReconciliationReport money;
+  private static final int TREND_DAYS = 30;
+  private static final int MAX_OVERDUE_COUNT = 1000;
+  private static final int MAX_OVERDUE_LISTED = 4;
+
+  @Inject private JournalQueries journal;
+  @Inject private OrderList orders;
   @Inject private HourlyStatisticsStore figures;
-  @Inject private HoursPage hours;
   @Inject private Database database;
 
-  private List<DailyTotals> totals = List.of();
+  private List<Statement> statements;
+  private List<OrderList.Row> overdue;
   private List<Duplicates> duplicates = List.of();
-  private List<Chart> charts = List.of();
-  private boolean isComplete;
+  private ReportPeriod period;
 
   /**
    * What one layer has stopped today.
@@ -42,6 +55,8 @@ public class OverviewPage {
 
   /** Duplicates are not counted by tenant, so an operator of one tenant does not see them. */
   public void load() {
+    LocalDate today = BusinessTime.today();
+    period = new ReportPeriod(today.minusDays(TREND_DAYS - 1), today, CurrentCaller.scope());
     try {
       if (CurrentCaller.scope().isAll()) {
         duplicates =
@@ -50,14 +65,9 @@ public class OverviewPage {
                 duplicates("domain", "Same reference", HourlyStatistic.DOMAIN_DUPLICATES),
                 duplicates("message", "Same message id", HourlyStatistic.MESSAGE_DUPLICATES));
       }
-      if (CurrentCaller.get().isAtLeast(Roles.OPS)) {
-        charts = hours.getMainCharts();
-      }
-      totals =
-          DailyTotals.totals(money.sums(CurrentCaller.scope(), BusinessTime.today())).stream()
-              .filter(total -> total.currency() != null)
-              .toList();
-      isComplete = true;
+      overdue =
+          orders.inState(OrderList.State.OVERDUE, new Paging(Sort.OLDEST, null, MAX_OVERDUE_COUNT));
+      statements = ConsolePage.searchOrShowError(() -> journal.byValueDate(period), null);
     } catch (RuntimeException e) {
       if (database.classify(e) == StoreFailure.OTHER) {
         throw e;
@@ -71,21 +81,43 @@ public class OverviewPage {
     return new Duplicates(layer, recognizedBy, String.format(Locale.ENGLISH, "%,d", count));
   }
 
-  /** One for each currency. */
-  public List<DailyTotals> getTotals() {
-    return totals;
+  /** The last 30 days in each currency; null if they cannot be read. */
+  public List<Statement> getStatements() {
+    return statements;
+  }
+
+  /** The figures that add up to today's net change. The rare ones are left out if they are zero. */
+  public List<StatementFigure> figuresOfToday(Statement statement) {
+    Stream<StatementFigure> rare =
+        Stream.of(StatementFigure.DISPUTED, StatementFigure.REVERSED, StatementFigure.REALLOCATED)
+            .filter(figure -> statement.sumOfDay(figure, period.to()).signum() != 0);
+    return Stream.concat(Stream.of(StatementFigure.RECEIVED, StatementFigure.REFUNDED), rare)
+        .toList();
+  }
+
+  /** The trend of the currency in which money has moved on the most days. */
+  public List<Chart> getCharts() {
+    return statements.stream().max(Comparator.comparing(each -> each.days().size())).stream()
+        .map(
+            each -> DailyChart.of("Last 30 days, by value date", each, period, StatementFigure.NET))
+        .toList();
+  }
+
+  /** The oldest overdue invoices; null if they cannot be read. */
+  public List<OrderList.Row> getOldestOverdue() {
+    return overdue == null ? null : overdue.stream().limit(MAX_OVERDUE_LISTED).toList();
+  }
+
+  public String getOverdueSums() {
+    return Amounts.formatSums(overdue, OrderList.Row::currency, OrderList.Row::openMinor);
+  }
+
+  public String getOverdueCount() {
+    return (overdue.size() < MAX_OVERDUE_COUNT ? "" : "the oldest ")
+        + Concern.countWithNoun(overdue.size(), "invoice");
   }
 
   public List<Duplicates> getDuplicates() {
     return duplicates;
-  }
-
-  public List<Chart> getCharts() {
-    return charts;
-  }
-
-  /** False when the database has failed, or taken too long. */
-  public boolean isComplete() {
-    return isComplete;
   }
 }

@@ -3,20 +3,22 @@ package org.justonce.security;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import org.justonce.application.Version;
 
 /** What holds for all answers of the console, and its plain page for when there is no other. */
 public final class ConsoleAnswer {
 
   /** Of the page below; Faces gives its own pages theirs, with a nonce for their scripts. */
   private static final String POLICY =
-      "default-src 'none'; frame-ancestors 'none'; base-uri 'none'; form-action 'none'";
+      "default-src 'none'; style-src 'self'; img-src 'self'; frame-ancestors 'none'; base-uri 'none'; form-action 'none'";
 
   private static final String PAGE =
       """
       <!DOCTYPE html>
       <html lang="en"><head><meta charset="UTF-8"><meta name="viewport" content="width=device-width, initial-scale=1">
-      <meta name="color-scheme" content="light dark"><title>%1$s · Justonce</title></head>
-      <body><main><h1>%1$s</h1><p>%2$s</p><p><a href="%3$s/admin/index.xhtml">Overview</a></p></main></body></html>
+      <meta name="color-scheme" content="light dark"><title>%1$s · Justonce</title>
+      <link rel="stylesheet" href="%3$s/jakarta.faces.resource/console.css.xhtml?ln=console&amp;release=%4$s"></head>
+      <body class="alone"><main><p class="brand">Justonce</p><h1>%1$s</h1><p>%2$s</p><p><a href="%3$s/admin/index.xhtml">Overview</a></p></main></body></html>
       """;
 
   private static final int MAX_HEADER_LENGTH = 2_000;
@@ -51,7 +53,9 @@ public final class ConsoleAnswer {
     response.setStatus(status);
     response.setHeader("Content-Security-Policy", POLICY);
     response.setContentType("text/html;charset=UTF-8");
-    response.getWriter().write(PAGE.formatted(title, text, request.getContextPath()));
+    response
+        .getWriter()
+        .write(PAGE.formatted(title, text, request.getContextPath(), Version.NUMBER));
     // WildFly would put its own page in the place of a refused login's
     response.flushBuffer();
   }

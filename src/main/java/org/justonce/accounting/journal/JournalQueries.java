@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -213,11 +214,38 @@ public class JournalQueries {
     return totals;
   }
 
+  /**
+   * Returns the period's money in each currency, on the days on which it moved. A total's day is
+   * the value date of its entries, if they have one.
+   *
+   * <p>Transaction: the caller has none, as for {@link #range}.
+   *
+   * @param period ends today, since later entries may be for its days
+   */
+  public List<Statement> byValueDate(ReportPeriod period) {
+    JournalRange range = range(JournalSelection.of(period));
+    database.limitStatements();
+    List<JournalTotal> totals = totals(period);
+    String select =
+        "SELECT %s, currency, provider, kind, 0, %sSUM(CAST(amount_minor AS DECIMAL(31))) FROM journal_entry";
+    String groups = "value_date IS NOT NULL GROUP BY %s, currency, provider, kind";
+    // An entry with a value date is deducted from its booking day, and added to its value date.
+    Map.of("booking_day", "-", "value_date", "")
+        .forEach(
+            (day, sign) ->
+                totals.addAll(
+                    matching(select.formatted(day, sign), range)
+                        .and(groups.formatted(day))
+                        .rows(database, JournalQueries::total, Integer.MAX_VALUE)));
+    totals.removeIf(total -> total.day() == null || total.day().isBefore(period.from()));
+    return Statement.byCurrency(totals);
+  }
+
   private static JournalTotal total(ResultSet row) throws SQLException {
     return new JournalTotal(
         JournalHead.dayOf(row.getDate(1)),
         row.getString(2),
-        row.getString(3).isEmpty() ? null : row.getString(3),
+        "".equals(row.getString(3)) ? null : row.getString(3),
         EntryKind.valueOf(row.getString(4)),
         row.getInt(5) == 1,
         row.getBigDecimal(6).toBigInteger(),

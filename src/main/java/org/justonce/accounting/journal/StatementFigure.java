@@ -18,12 +18,12 @@ public enum StatementFigure {
   BOOKED_LATER("Plus booked later for these days", null, null),
   OF_EARLIER_DAYS("Less booked for earlier days", null, null),
   NET_BY_VALUE_DATE("Net change by value date", null, null),
-  UNALLOCATED_AT_START("Unallocated at the start", null, false),
+  UNALLOCATED_AT_START("Unapplied at the start", null, false),
   ALLOCATED("Net applied to orders", null, true),
   UNKNOWN_PAYMENTS("Refunds and disputes of unknown payments", null, false),
   /** This is not shown. It keeps those refunds and disputes out of the unallocated money. */
   UNKNOWN_PAYMENTS_BEFORE("", null, false),
-  UNALLOCATED_AT_END("Unallocated at the end", null, false),
+  UNALLOCATED_AT_END("Unapplied at the end", null, false),
   WRITTEN_OFF("Written off", EntryKind.WRITE_OFF, null),
   NOT_CAPTURED("Not captured", EntryKind.WRITE_OFF, null);
 

@@ -85,7 +85,7 @@ public class ApprovalsPage extends ListPage<Approval> {
   }
 
   @Override
-  protected List<FileColumn<Approval>> appendedColumns() {
+  protected List<FileColumn<Approval>> appendedColumns(List<Approval> rows) {
     return List.of(
         new FileColumn<>(
             "Money moved",

@@ -3,11 +3,10 @@ package org.justonce.console.orders;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.justonce.application.TenantScope;
 import org.justonce.application.paging.Paging;
 import org.justonce.application.paging.Sort;
-import org.justonce.application.paging.TimeRange;
 import org.justonce.order.query.OrderList;
 import org.justonce.payment.AmountRule;
 import org.justonce.payment.PaymentView;
@@ -26,6 +25,9 @@ public class CandidateOrders {
 
   private static final int MAX_INVOICES_PER_STATE = 50;
 
+  /** A shorter reference appears in a text by chance, for example as part of a date. */
+  private static final int MIN_MENTIONED_LENGTH = 4;
+
   @Inject private OrderList orders;
   @Inject private ProviderTenants providerTenants;
 
@@ -33,15 +35,20 @@ public class CandidateOrders {
    * A suggested order, which is awaiting payment, is owed money or has a write-off.
    *
    * @param isNamed whether the payment names this order, by its id or the shop's reference
+   * @param isMentioned whether the order's reference appears in the payment's texts
    * @param differenceMinor the payment minus the amount due; 0 for an allowed partial payment
    * @param offersPartPayment whether the operator may leave a shortfall due instead of accepting it
    */
   public record Candidate(
-      OrderList.Row order, boolean isNamed, long differenceMinor, boolean offersPartPayment) {}
+      OrderList.Row order,
+      boolean isNamed,
+      boolean isMentioned,
+      long differenceMinor,
+      boolean offersPartPayment) {}
 
   /**
-   * Returns the proposed order, the orders that the payment refers to, and then the newest orders
-   * that await its amount.
+   * Returns the proposed order, the orders that the payment names or mentions, and then the newest
+   * orders that await its amount.
    *
    * @param payment a payment whose amount and currency are known
    * @param proposedOrderId the id of the order from whose page the operator came; may be null
@@ -50,16 +57,32 @@ public class CandidateOrders {
     long amount = payment.amountMinor();
     String currency = payment.currency();
     List<OrderList.Row> matches = findByIdOrReference(payment.claimedOrderId());
-    return Stream.of(
-            findByIdOrReference(proposedOrderId),
-            matches,
-            orders.withAmountDue(amount, currency, MAX_CANDIDATES))
+    List<OrderList.Row> ofSameAmount =
+        orders.withAmountDue(amount, currency, MAX_INVOICES_PER_STATE);
+    List<OrderList.Row> mentioned =
+        Stream.concat(ofSameAmount.stream(), findOpenInvoices(payment).stream())
+            .filter(
+                order ->
+                    mentions(payment.claimedOrderId(), order.reference())
+                        || mentions(payment.providerRef(), order.reference()))
+            .toList();
+    return Stream.of(findByIdOrReference(proposedOrderId), matches, mentioned, ofSameAmount)
         .flatMap(List::stream)
         .distinct()
         .filter(order -> order.receivable().isOpenFor(amount) && mayPay(payment, order))
         .limit(MAX_CANDIDATES)
-        .map(order -> candidate(order, matches.contains(order), amount))
+        .map(order -> candidate(order, matches.contains(order), mentioned.contains(order), amount))
         .toList();
+  }
+
+  /** Whether a text such as "Invoice inv-17, thanks" has the whole reference in it. */
+  static boolean mentions(String text, String reference) {
+    return text != null
+        && reference != null
+        && reference.length() >= MIN_MENTIONED_LENGTH
+        && Pattern.compile("(?iU)(?<!\\p{Alnum})" + Pattern.quote(reference) + "(?!\\p{Alnum})")
+            .matcher(text)
+            .find();
   }
 
   /**
@@ -80,9 +103,7 @@ public class CandidateOrders {
   }
 
   private List<OrderList.Row> inState(OrderList.State state, Sort sort) {
-    return orders.page(
-        new OrderList.Filter(TenantScope.ALL, state, null, null, null, null, TimeRange.UNBOUNDED),
-        new Paging(sort, null, MAX_INVOICES_PER_STATE));
+    return orders.inState(state, new Paging(sort, null, MAX_INVOICES_PER_STATE));
   }
 
   private boolean mayPay(PaymentView payment, OrderList.Row order) {
@@ -103,11 +124,13 @@ public class CandidateOrders {
     return matches.stream().map(OrderList.Row::tenant).distinct().count() <= 1;
   }
 
-  private static Candidate candidate(OrderList.Row order, boolean isNamed, long amount) {
+  private static Candidate candidate(
+      OrderList.Row order, boolean isNamed, boolean isMentioned, long amount) {
     if (order.receivable().fits(amount, AmountRule.MUST_FIT)) {
-      return new Candidate(order, isNamed, 0, false);
+      return new Candidate(order, isNamed, isMentioned, 0, false);
     }
     boolean offersPartPayment = order.receivable().fits(amount, AmountRule.PART_PAYMENT);
-    return new Candidate(order, isNamed, order.balance().excessOf(amount), offersPartPayment);
+    return new Candidate(
+        order, isNamed, isMentioned, order.balance().excessOf(amount), offersPartPayment);
   }
 }

@@ -6,7 +6,6 @@ import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -151,7 +150,7 @@ public class MissingPaymentClues {
                   Amounts.format(Math.abs(excessMinor), orderPage.currencyOfOrder()),
                   excessMinor > 0 ? "more" : "less");
     }
-    return Timeline.describeReason(reason);
+    return Timeline.describeReason(reason, orderPage.getOrder().status());
   }
 
   /** Finds payments that name the order's reference instead of its id, and do not pay it. */
@@ -232,15 +231,20 @@ public class MissingPaymentClues {
             MAX_CLUES_PER_KIND)
         .stream()
         .filter(payment -> !orderPage.getId().equals(payment.order()))
-        .filter(payment -> !Objects.equals(payment.order(), orderPage.getOrder().reference()))
+        .filter(
+            payment ->
+                payment.order() == null
+                    || !payment.order().equals(orderPage.getOrder().reference()))
         .map(
             payment ->
                 paymentClue(
-                    "%s, which is what is due, arrived with the reference %s and is unapplied. It names the unknown order “%s”."
+                    "%s, which is what is due, arrived with the reference %s and is unapplied. It names %s."
                         .formatted(
                             Amounts.format(dueMinor, payment.currency()),
                             payment.storedRef(),
-                            payment.order()),
+                            payment.order() == null
+                                ? "no order"
+                                : "the unknown order “" + payment.order() + "”"),
                     payment));
   }
 

@@ -111,7 +111,8 @@ public class OrderPage extends ReasonForm {
 
   /** Returns the current page of the history, merged with the approvals decided in that period. */
   public List<Timeline.Entry> getHistory() {
-    List<Timeline.Entry> entries = historyPage().stream().map(Timeline::entry).toList();
+    List<Timeline.Entry> entries =
+        historyPage().stream().map(view -> Timeline.entry(view, getOrder().status())).toList();
     return entries.isEmpty()
         ? entries
         : Timeline.mergeWithApprovals(entries, PAGE_SIZE, approvals.findByOrder(getOrder().id()));

@@ -5,12 +5,14 @@ import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Map;
 import java.util.function.ToLongFunction;
 import org.justonce.application.BusinessTime;
 import org.justonce.application.TenantScope;
 import org.justonce.application.paging.Sort;
 import org.justonce.application.paging.TimeRange;
 import org.justonce.console.page.Amounts;
+import org.justonce.console.page.Customers;
 import org.justonce.console.page.Labels;
 import org.justonce.console.page.ListPage;
 import org.justonce.console.page.PageParameters;
@@ -24,6 +26,8 @@ public class OrdersPage extends ListPage<OrderList.Row> {
 
   @Inject private OrderList orders;
   @Inject private MetadataIndex metadataIndex;
+  @Inject private Customers customers;
+  @Inject private UnappliedPayments unappliedPayments;
 
   private OrderList.State status;
 
@@ -86,6 +90,15 @@ public class OrdersPage extends ListPage<OrderList.Row> {
             row -> row.hold() == null ? null : row.hold().captureBefore()));
   }
 
+  @Override
+  protected List<FileColumn<OrderList.Row>> appendedColumns(List<OrderList.Row> rows) {
+    Map<String, String> unapplied = unappliedPayments.sumsFor(rows);
+    return List.of(
+        new FileColumn<>(
+            "Customer name", row -> customers.of(row.metadata()).stream().findFirst().orElse(null)),
+        new FileColumn<>("Unapplied payments", row -> unapplied.get(row.id())));
+  }
+
   private static FileColumn<OrderList.Row> amountColumn(
       String title, ToLongFunction<OrderList.Row> minor) {
     return new FileColumn<>(title, row -> Amounts.decimal(minor.applyAsLong(row), row.currency()));
@@ -94,7 +107,7 @@ public class OrdersPage extends ListPage<OrderList.Row> {
   /**
    * Returns the order's first searchable metadata value, or else its value of "customer", or null.
    */
-  public String customerOf(OrderList.Row order) {
+  private String customerOf(OrderList.Row order) {
     return order.metadata().get(metadataIndex.firstKeyIn(order.metadata()).orElse("customer"));
   }
 

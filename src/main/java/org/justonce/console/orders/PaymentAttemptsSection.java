@@ -97,7 +97,7 @@ public class PaymentAttemptsSection extends ReasonForm {
   }
 
   private static String reasonSuffix(HistoryView entry) {
-    return entry.reason() != null ? " (" + Timeline.describeReason(entry.reason()) + ")" : "";
+    return entry.reason() != null ? " (" + Timeline.describeReason(entry.reason(), null) + ")" : "";
   }
 
   static Attempt attempt(PaymentAttemptView view, List<PaymentView> payments) {

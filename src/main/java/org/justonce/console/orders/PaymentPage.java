@@ -15,6 +15,7 @@ import org.justonce.console.page.Amounts;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.FormFields;
 import org.justonce.console.page.Labels;
+import org.justonce.console.page.OrderNames;
 import org.justonce.console.page.PageUrls;
 import org.justonce.console.page.ReasonForm;
 import org.justonce.console.page.Times;
@@ -47,6 +48,7 @@ public class PaymentPage extends ReasonForm {
   @Inject private CandidateOrders candidateFinder;
   @Inject private OrderList orderList;
   @Inject private OrderQueries orders;
+  @Inject private OrderNames orderNames;
   @Inject private MoneyForms moneyForms;
 
   private String id;
@@ -131,20 +133,27 @@ public class PaymentPage extends ReasonForm {
     return payment;
   }
 
+  /** Says what the payment is, as the title of its page. */
+  public String getTitle() {
+    if (payment == null) {
+      return "Payment";
+    }
+    if (orderNames.exists(payment.orderId())) {
+      return "Payment for " + orderNames.of(payment.orderId());
+    }
+    if (isOfOtherApplication()) {
+      return "Payment of another application";
+    }
+    return (isReadable() ? new Labels().of(paymentList.stateOf(payment)) : "Unreadable")
+        + " payment";
+  }
+
   /** Describes the unreadable field of the payment's event, or returns null. */
   public String getParseError() {
     return Optional.ofNullable(payment)
         .map(PaymentView::rawEvent)
         .flatMap(body -> ProviderEventStore.parseErrorOf(payment.provider(), body))
         .orElse(null);
-  }
-
-  /** Returns the reason why the payment was not applied on arrival, or a dash. */
-  public String getUnappliedReason() {
-    if ("order-not-found".equals(payment.reason()) && payment.claimedOrderId() == null) {
-      return "it names no order";
-    }
-    return payment.reason() == null ? "–" : Timeline.describeReason(payment.reason());
   }
 
   /** Returns the refunded or disputed part of the payment, or null if it is zero. */

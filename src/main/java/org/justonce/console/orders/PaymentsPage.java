@@ -12,7 +12,9 @@ import org.justonce.application.paging.TimeRange;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.Labels;
 import org.justonce.console.page.ListPage;
+import org.justonce.console.page.OrderNames;
 import org.justonce.console.page.PageParameters;
+import org.justonce.order.query.OrderList;
 import org.justonce.order.query.PaymentList;
 import org.justonce.payment.Payment;
 import org.justonce.payment.PaymentView;
@@ -24,6 +26,7 @@ import org.justonce.security.CurrentCaller;
 public class PaymentsPage extends ListPage<PaymentView> {
 
   @Inject private PaymentList payments;
+  @Inject private OrderNames orderNames;
 
   /** The filter for payments of other applications that share the provider account. */
   public enum Owner {
@@ -83,7 +86,7 @@ public class PaymentsPage extends ListPage<PaymentView> {
   }
 
   @Override
-  protected List<FileColumn<PaymentView>> appendedColumns() {
+  protected List<FileColumn<PaymentView>> appendedColumns(List<PaymentView> rows) {
     return List.of(new FileColumn<>("Outcome", row -> new Labels().of(stateOf(row))));
   }
 
@@ -97,6 +100,18 @@ public class PaymentsPage extends ListPage<PaymentView> {
           Payment.OTHER_APPLICATION.equals(payment.reason()) ? "NOT_OURS" : "UNAPPLIED";
       default -> payment.status().name();
     };
+  }
+
+  /** Says why the payment was not applied on arrival, as part of a sentence; else a dash. */
+  public String reasonOf(PaymentView payment) {
+    if ("order-not-found".equals(payment.reason()) && payment.claimedOrderId() == null) {
+      return "it names no order";
+    }
+    return payment.reason() == null
+        ? "–"
+        : Timeline.describeReason(
+            payment.reason(),
+            orderNames.find(payment.claimedOrderId()).map(OrderList.Row::status).orElse(null));
   }
 
   public Payment.Status[] getStatuses() {

@@ -6,7 +6,9 @@ import jakarta.inject.Named;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.UUID;
+import java.util.function.ObjLongConsumer;
 import java.util.stream.Stream;
 import org.justonce.application.TenantScope;
 import org.justonce.console.page.Amounts;
@@ -63,6 +65,26 @@ public class RefundForm extends ReasonForm {
       refundableMinor = orders.refundableMinor(orderPage.getOrder().id());
     }
     return refundableMinor;
+  }
+
+  /** Says why less than was paid can be refunded; empty if all of it can. */
+  public String getLimitReason() {
+    OrderView order = orderPage.getOrder();
+    if (getRefundableMinor() == null || refundableMinor >= order.paidMinor()) {
+      return order != null && order.paidMinor() == 0 ? "No money was received for this order." : "";
+    }
+    StringJoiner reasons = new StringJoiner(", and ", "", ".");
+    reasons.setEmptyValue("The page of its payment says what is left of it at the provider.");
+    ObjLongConsumer<String> addIfPositive =
+        (predicate, minor) -> {
+          if (minor > 0) {
+            reasons.add(Amounts.format(minor, order.currency()) + predicate);
+          }
+        };
+    addIfPositive.accept(" was refunded already", order.refundedMinor());
+    addIfPositive.accept(" is being refunded", orders.pendingRefundMinor(order.id()));
+    addIfPositive.accept(" was taken back in a dispute", order.disputedMinor());
+    return reasons.toString();
   }
 
   public String requestRefund(String orderId) {

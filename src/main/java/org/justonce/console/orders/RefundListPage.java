@@ -57,7 +57,7 @@ public class RefundListPage extends ListPage<RefundList.Row> {
   }
 
   @Override
-  protected List<FileColumn<RefundList.Row>> appendedColumns() {
+  protected List<FileColumn<RefundList.Row>> appendedColumns(List<RefundList.Row> rows) {
     return List.of(
         new FileColumn<>("Origin", row -> row.isRequested() ? "Justonce" : "Provider"),
         new FileColumn<>("Payment reference", row -> row.refund().providerRef()));

@@ -3,7 +3,6 @@ package org.justonce.console.orders;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
-import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -14,8 +13,6 @@ import org.justonce.accounting.journal.JournalSelection;
 import org.justonce.accounting.journal.Statement;
 import org.justonce.accounting.journal.StatementFigure;
 import org.justonce.accounting.report.ReportPeriod;
-import org.justonce.application.BusinessTime;
-import org.justonce.console.page.Amounts;
 import org.justonce.console.page.Chart;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.PageParameters;
@@ -25,11 +22,6 @@ import org.justonce.console.page.PageUrls;
 @Named("statement")
 @RequestScoped
 public class StatementPage {
-
-  private static final int CHART_DAYS = 30;
-
-  private static final List<StatementFigure> CHART_FIGURES =
-      List.of(StatementFigure.RECEIVED, StatementFigure.REFUNDED, StatementFigure.DISPUTED);
 
   @Inject private JournalQueries journal;
 
@@ -42,13 +34,18 @@ public class StatementPage {
     if (range != null) {
       ReportPeriod period = period();
       statements = journal.statements(period);
-      LocalDate today = BusinessTime.today();
-      LocalDate last = period.to().isAfter(today) ? today : period.to();
-      ReportPeriod recent = new ReportPeriod(last.minusDays(CHART_DAYS - 1), last, period.tenant());
       charts =
-          Statement.byCurrency(journal.totals(recent)).stream()
+          statements.stream()
               .filter(statement -> !statement.days().isEmpty())
-              .map(statement -> chartOf(statement, recent))
+              .map(
+                  statement ->
+                      DailyChart.of(
+                          statement.currency() + " by day",
+                          statement,
+                          period,
+                          StatementFigure.RECEIVED,
+                          StatementFigure.REFUNDED,
+                          StatementFigure.DISPUTED))
               .toList();
     }
   }
@@ -60,34 +57,6 @@ public class StatementPage {
     return from == null
         ? new ReportPeriod(days.to().withDayOfMonth(1), days.to(), days.tenant())
         : days;
-  }
-
-  private static Chart chartOf(Statement statement, ReportPeriod period) {
-    String currency = statement.currency();
-    List<LocalDate> days = period.from().datesUntil(period.to().plusDays(1)).toList();
-    return new Chart(
-        currency,
-        CHART_FIGURES.stream()
-            .map(
-                figure ->
-                    new Chart.Figure(
-                        figure.title(), Amounts.format(statement.total(figure).abs(), currency)))
-            .toList(),
-        BusinessTime.withZoneName("Day"),
-        days.stream().map(LocalDate::toString).toList(),
-        CHART_FIGURES.stream()
-            .map(
-                figure ->
-                    new Chart.Line(
-                        figure.title(),
-                        days.stream()
-                            .map(
-                                day ->
-                                    Amounts.decimal(statement.sumOfDay(figure, day).abs(), currency)
-                                        .doubleValue())
-                            .toList(),
-                        Amounts.decimal(0, currency).scale()))
-            .toList());
   }
 
   /** Returns null if the URL's parameters were rejected, or if the journal is not ready. */

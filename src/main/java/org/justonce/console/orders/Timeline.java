@@ -14,6 +14,7 @@ import org.justonce.console.page.Amounts;
 import org.justonce.console.page.Labels;
 import org.justonce.order.AttemptOutcome;
 import org.justonce.order.HistoryView;
+import org.justonce.order.OrderStatus;
 import org.justonce.payment.Door;
 
 /** Formats the entries of an order's history for the console. */
@@ -71,7 +72,7 @@ public final class Timeline {
   public record Entry(Instant at, String title, String details, String layer, String note) {}
 
   /** Formats a history entry. An entry of an unknown type gets the type as its title. */
-  static Entry entry(HistoryView view) {
+  static Entry entry(HistoryView view, OrderStatus orderStatus) {
     String type = view.type();
     String amount =
         view.amountMinor() != null ? Amounts.format(view.amountMinor(), view.currency()) : null;
@@ -80,7 +81,9 @@ public final class Timeline {
     Door channel = view.door();
     String details =
         Stream.of(
-                view.reason() != null ? describeReason(view.reason()) : duplicateReason,
+                view.reason() != null
+                    ? describeReason(view.reason(), orderStatus)
+                    : duplicateReason,
                 duplicateReason == null ? null : amount,
                 channel == null || channel == Door.OPERATOR
                     ? null
@@ -158,11 +161,19 @@ public final class Timeline {
     };
   }
 
-  /** Turns a reason code, such as that of an unapplied payment, into part of a sentence. */
-  static String describeReason(String reason) {
+  /**
+   * Turns a reason code, such as that of an unapplied payment, into part of a sentence.
+   *
+   * @param orderStatus that of the order concerned, which no longer changes once the order has
+   *     stopped awaiting payment; null if it is unknown
+   */
+  static String describeReason(String reason, OrderStatus orderStatus) {
     return switch (reason) {
       case "order-not-found" -> "it names an unknown order";
-      case "order-state-conflict" -> "the order was already paid, cancelled or expired";
+      case "order-state-conflict" ->
+          orderStatus == null || orderStatus == OrderStatus.INVENTORY_RESERVED
+              ? "the order was not awaiting payment"
+              : "the order was already " + orderStatus.name().toLowerCase(Locale.ROOT);
       case "provider-not-allowed" -> "its provider is not enabled for this tenant";
       case "amount-mismatch" -> "another amount or currency is due";
       case "payment-reference-used" -> "another payment has its reference";

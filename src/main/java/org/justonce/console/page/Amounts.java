@@ -5,8 +5,13 @@ import jakarta.inject.Named;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Currency;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.justonce.order.plan.MoneyAtRisk;
@@ -51,6 +56,27 @@ public class Amounts {
         symbol,
         Character.isLetter(symbol.charAt(symbol.length() - 1)) ? " " : "",
         amount.abs());
+  }
+
+  /**
+   * Formats the sum in each currency, as in "€12.90, $5.00". An amount may be null if unreadable.
+   */
+  public static <T> String formatSums(
+      List<T> items, Function<T, String> currency, Function<T, Long> amountMinor) {
+    Map<String, BigInteger> sums = new TreeMap<>();
+    int unreadableCount = 0;
+    for (T item : items) {
+      if (amountMinor.apply(item) == null || currency.apply(item) == null) {
+        unreadableCount++;
+      } else {
+        sums.merge(
+            currency.apply(item), BigInteger.valueOf(amountMinor.apply(item)), BigInteger::add);
+      }
+    }
+    StringJoiner text = new StringJoiner(", ");
+    sums.forEach((code, sum) -> text.add(format(sum, code)));
+    return (unreadableCount == 0 ? text : text.add(unreadableCount + " with an unreadable amount"))
+        .toString();
   }
 
   /** Converts minor units to a decimal amount. Returns null if either argument is null. */

@@ -19,8 +19,14 @@ public record Concern(
     return address.equals(page) || address.startsWith(page + "?");
   }
 
-  /** Formats a count with its noun, for example "2 dead letters". */
+  /** Returns this concern as an urgent one, with more words after its title. */
+  public Concern urgent(String titleSuffix) {
+    return new Concern(title + titleSuffix, count, since, advice, address, true);
+  }
+
+  /** Formats a count with its noun, for example "2 dead letters" or "2 refunds or disputes". */
   public static String countWithNoun(long count, String noun) {
-    return String.format(Locale.ENGLISH, "%,d %s%s", count, noun, count == 1 ? "" : "s");
+    String nouns = count == 1 ? noun : noun.replace(" or ", "s or ") + "s";
+    return String.format(Locale.ENGLISH, "%,d %s", count, nouns);
   }
 }

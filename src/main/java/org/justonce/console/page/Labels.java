@@ -22,6 +22,9 @@ public class Labels {
       Map.ofEntries(
           entry("INVENTORY_RESERVED", "Awaiting payment"),
           entry("API", "API"),
+          entry("ANY", "All"),
+          entry("ALLOCATION", "Moved in or out"),
+          entry("WRITE_OFF", "Write-off"),
           entry("true", "Yes"),
           entry("false", "No"),
           entry("QUEUE", "Message"),

@@ -39,8 +39,10 @@ public abstract class ListPage<T> extends PagedList<T> {
 
   /**
    * Returns the columns after "Order reference". New ones go here, so that no released one moves.
+   *
+   * @param rows the rows whose cells are asked for next
    */
-  protected List<FileColumn<T>> appendedColumns() {
+  protected List<FileColumn<T>> appendedColumns(List<T> rows) {
     return List.of();
   }
 
@@ -56,7 +58,10 @@ public abstract class ListPage<T> extends PagedList<T> {
       ConsolePage.trySendFile(
           () -> format.get().write(name, ConsolePage.language(), this::writeTo),
           format.get(),
-          name + "-" + BusinessTime.today());
+          name
+              + "-"
+              + BusinessTime.today()
+              + PageParameters.cutOffDay().map(day -> "-only-since-" + day).orElse(""));
     }
   }
 
@@ -85,7 +90,7 @@ public abstract class ListPage<T> extends PagedList<T> {
               columns.add(
                   new FileColumn<>("Order reference", row -> references.get(order.apply(row))));
             });
-    columns.addAll(appendedColumns());
+    columns.addAll(appendedColumns(rows));
     return columns;
   }
 }

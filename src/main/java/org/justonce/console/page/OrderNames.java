@@ -73,7 +73,8 @@ public class OrderNames {
     return matches.isEmpty() ? text : matches.get(0).id();
   }
 
-  private Optional<OrderList.Row> find(String id) {
+  /** Returns the order with this id, if the operator can open it. */
+  public Optional<OrderList.Row> find(String id) {
     return Identifiers.isWellFormed(id)
         ? cache.computeIfAbsent(id, any -> Optional.ofNullable(orders.byId(List.of(id)).get(id)))
         : Optional.empty();

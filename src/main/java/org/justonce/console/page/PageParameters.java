@@ -33,6 +33,7 @@ public final class PageParameters {
 
   private static final int DEFAULT_SCAN_DAYS = 31;
   private static final String ANY = "ANY";
+  private static final String CUT_OFF_DAY = "cutOffDay";
 
   private PageParameters() {}
 
@@ -107,7 +108,8 @@ public final class PageParameters {
 
   /**
    * Reads the time range like {@link #timeRange(String)}. If the query needs a scan and the range
-   * has no start, limits the range to 31 days. A page, unlike an export, then shows a warning.
+   * has no start, limits the range to 31 days. A page then shows a warning, and an export says so
+   * in its name.
    *
    * @param needsScan whether no index serves the filter
    */
@@ -119,11 +121,17 @@ public final class PageParameters {
     Instant last = range.before() == null ? StoredInstant.now() : range.before().minusNanos(1);
     LocalDate first =
         LocalDate.ofInstant(last, BusinessTime.zone()).minusDays(DEFAULT_SCAN_DAYS - 1);
+    ConsolePage.request().setAttribute(CUT_OFF_DAY, first);
     if (exportFormat().isEmpty()) {
       ConsolePage.warn(
-          "This list goes back to " + first + ". Choose an earlier From day to see more.");
+          "This list goes back to " + first + ". Filter by an earlier From day to see more.");
     }
     return range.intersect(TimeRange.ofDays(first, null));
+  }
+
+  /** Returns the first day of a list that {@link #timeRange(String, boolean)} has limited. */
+  static Optional<LocalDate> cutOffDay() {
+    return Optional.ofNullable((LocalDate) ConsolePage.request().getAttribute(CUT_OFF_DAY));
   }
 
   private static TimeRange lastHours() {

@@ -8,6 +8,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -54,12 +55,17 @@ public class PageUrls {
     return parametersExcept(Set.of("after", "sort", "id", "queue")).findAny().isPresent();
   }
 
-  /** Returns the URL of the list page after a cursor; a null or empty cursor gives page one. */
-  public String afterCursor(String cursor) {
+  /** Returns the URL of the list's first page with another parameter; an empty value removes it. */
+  public String with(String name, String value) {
     return urlWith(
         Stream.concat(
-            parametersExcept(Set.of("after")),
-            Stream.of(parameter("after", Objects.toString(cursor, "")))));
+            parametersExcept(Set.copyOf(List.of("after", name))),
+            Stream.of(parameter(name, Objects.toString(value, "")))));
+  }
+
+  /** Returns the URL of the list page after a cursor; a null or empty cursor gives page one. */
+  public String afterCursor(String cursor) {
+    return with("after", cursor);
   }
 
   /** Returns the URL of the next list page, and remembers the way back for {@link #getPrevious}. */
@@ -89,6 +95,15 @@ public class PageUrls {
     return urlWith(
         Stream.concat(
             parametersExceptTime(), Stream.of(parameter("from", from), parameter("to", to))));
+  }
+
+  /** Returns the URL of another page with this page's days and tenant. */
+  public String samePeriodOn(String page) {
+    String query =
+        parametersExcept(Set.of())
+            .filter(pair -> pair.matches("(from|to|tenant)=.*"))
+            .collect(Collectors.joining("&"));
+    return page + ".xhtml" + (query.isEmpty() ? "" : "?" + query);
   }
 
   /** Returns the current URL with the last 24 hours as its time range. */
@@ -123,7 +138,10 @@ public class PageUrls {
   }
 
   private String urlWith(Stream<String> pairs) {
-    String query = pairs.filter(pair -> !pair.equals("after=")).collect(Collectors.joining("&"));
+    String query =
+        pairs
+            .filter(pair -> pair.indexOf('=') < pair.length() - 1)
+            .collect(Collectors.joining("&"));
     return query.isEmpty() ? getPage() : getPage() + "?" + query;
   }
 }

@@ -52,6 +52,11 @@ public class Times {
     return time.isAfter(now) ? "in " + length : length + " ago";
   }
 
+  /** Whether this time has passed. Null gives false. */
+  public boolean isPast(Instant time) {
+    return time != null && time.isBefore(StoredInstant.now());
+  }
+
   /** Formats a time like {@link #exact}. Null gives a dash. */
   public static String formatExact(Instant time) {
     return time == null ? DASH : EXACT.format(time.atZone(BusinessTime.zone()));

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.justonce.console.page.Amounts;
+import org.justonce.console.page.Concern;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.platform.ProblemException;
 import org.justonce.productfiles.ImportOptions;
@@ -167,11 +168,12 @@ public class ProductImportPage {
     return switch (productImport.orElseThrow().state()) {
       case READING -> "The file is being read: %d rows so far.".formatted(report.rowsRead());
       case REFUSED ->
-          "%d %s wrong%s. Nothing was changed. Change how the file is read, or correct it and send it again."
+          "The file has %s%s. Nothing was changed. Change how the file is read, or correct it and send it again."
               .formatted(
-                  errorCount,
-                  errorCount == 1 ? "thing is" : "things are",
-                  errorCount > report.problems().size() ? "; these are the first" : "");
+                  Concern.countWithNoun(errorCount, "error"),
+                  errorCount > report.problems().size()
+                      ? ", of which the first " + report.problems().size() + " are listed"
+                      : "");
       case PREVIEWED -> "Nothing was changed yet. The import would make this: " + counts + ".";
       case APPLYING ->
           "The products are being changed: %d of %d."
@@ -180,6 +182,14 @@ public class ProductImportPage {
       case LOST ->
           "The server stopped or failed before it had read the file. Nothing was changed. Send it again.";
     };
+  }
+
+  public List<FindingGroup> getErrors() {
+    return FindingGroup.of(getReport().problems());
+  }
+
+  public List<FindingGroup> getWarnings() {
+    return FindingGroup.of(getReport().warnings());
   }
 
   /** Lists the columns and sheets that were ignored, or returns null. */

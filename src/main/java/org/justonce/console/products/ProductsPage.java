@@ -42,10 +42,6 @@ public class ProductsPage extends PagedList<ProductView> {
         last -> TextCursor.encode(last.sku()));
   }
 
-  public boolean isCatalogueEmpty() {
-    return queries.isEmpty();
-  }
-
   /** Creates a product and redirects to its page. On an error, shows the form again. */
   public String create() {
     try {

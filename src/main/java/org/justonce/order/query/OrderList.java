@@ -186,6 +186,12 @@ public class OrderList {
         page);
   }
 
+  /** Returns a page of the orders in one state. Transaction: required. */
+  public List<Row> inState(State state, Paging page) {
+    return page(
+        new Filter(TenantScope.ALL, state, null, null, null, null, TimeRange.UNBOUNDED), page);
+  }
+
   /** Reads a page of each query, and returns the page of them all, with each order once. */
   private List<Row> merge(Stream<SortedQuery> queries, Paging page) {
     Map<String, Row> rows = new HashMap<>();

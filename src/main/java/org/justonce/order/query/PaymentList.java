@@ -4,6 +4,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import org.justonce.accounting.ownership.TenantTable;
@@ -31,6 +32,8 @@ public class PaymentList {
   /** SQL for payments that need an operator. It has no parameters, to match a partial index. */
   public static final String NEEDS_OPERATOR =
       "status = 'UNAPPLIED' AND reason <> '" + Payment.OTHER_APPLICATION + "'";
+
+  private static final int MAX_NAMES_PER_QUERY = 200;
 
   private Database database;
 
@@ -109,6 +112,23 @@ public class PaymentList {
                 .and("currency = ?", currency)
                 .and("amount_minor = ?", amountMinor)
                 .within(period));
+  }
+
+  /**
+   * Returns the unapplied payments that are meant for any of these order ids or references.
+   * Transaction: required.
+   */
+  public List<PaymentView> unappliedFor(List<String> orderNames) {
+    List<PaymentView> found = new ArrayList<>();
+    for (int from = 0; from < orderNames.size(); from += MAX_NAMES_PER_QUERY) {
+      List<String> names =
+          orderNames.subList(from, Math.min(from + MAX_NAMES_PER_QUERY, orderNames.size()));
+      found.addAll(
+          readVisible(
+              new Paging(Sort.OLDEST, null, 10 * MAX_NAMES_PER_QUERY),
+              () -> selectAll().and(NEEDS_OPERATOR).and("claimed_order_id IN (?)", names)));
+    }
+    return found;
   }
 
   /**

@@ -50,11 +50,13 @@ final class Browser implements AutoCloseable {
    */
   private static final String FIND_EXPANDER_SCRIPT =
       """
-      const [hidden] = arguments;
-      return document.readyState !== 'complete' ? null
-        : hidden.closest('details:not([open])')?.querySelector('summary')
-          ?? document.querySelector(`.toolbar [aria-controls="${hidden.closest('.panel:not(.shown)')?.id}"]`)
-          ?? (hidden.closest('nav:not(.shown)') && document.querySelector('button.menu'));""";
+      const expanderOf = hidden => {
+        const opener = hidden.closest('details:not([open])')?.querySelector('summary')
+          ?? document.querySelector(`.toolbar [aria-controls="${hidden.closest('.panel:not(.shown)')?.id}"]`);
+        return hidden.closest('nav')?.checkVisibility() === false ? document.querySelector('button.menu')
+          : opener && !opener.checkVisibility() ? expanderOf(opener) : opener;
+      };
+      return document.readyState === 'complete' ? expanderOf(arguments[0]) : null;""";
 
   private static final String AXE_SCRIPT = loadAxeScript();
 
@@ -194,7 +196,7 @@ final class Browser implements AutoCloseable {
 
   /** Presses Filter and waits for the new page, because the old page may also satisfy the test. */
   void applyFilter() {
-    pressAndAwaitPage("Filter");
+    pressAndAwaitPage("Apply filter");
   }
 
   private void pressAndAwaitPage(String button) {
@@ -279,7 +281,7 @@ final class Browser implements AutoCloseable {
 
   private static By button(String label) {
     return By.xpath(
-        "//button[normalize-space(.) = '" + label + "'][not(parent::*[@class = 'toolbar'])]");
+        "//button[normalize-space(.) = '" + label + "'][not(@aria-controls) or @class = 'menu']");
   }
 
   private void click(WebElement element) {
