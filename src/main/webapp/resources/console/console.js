@@ -71,6 +71,9 @@
   const BARS = ['accent', 'edge', 'bad'];
   const shortDay = day => new Date(day).toLocaleDateString('en-GB', {day: 'numeric', month: 'short', timeZone: 'UTC'});
 
+  /* The axis ends at the lowest bar, since one small refund would otherwise take a whole step of it. */
+  const lowest = ({labels, datasets}) => Math.min(...labels.map((label, day) => datasets.reduce((sum, {data}) => sum + Math.min(0, data[day]), 0)));
+
   window.justonceChart = function () {
     const chart = this.cfg.config;
     const hasBars = this.jq.closest('.bars').length > 0;
@@ -93,7 +96,7 @@
       plugins: {legend: {display: chart.data.datasets.length > 1, position: 'bottom', labels: {color: text(), ...hasBars ? {boxWidth: 12} : {boxHeight: 0}}}},
       scales: {
         x: {stacked: hasBars, title: {display: !hasBars, text: chart.axis, color: text}, ticks: {color: text, maxRotation: 0, maxTicksLimit: 8, autoSkipPadding: 16}, grid: {display: false}},
-        y: {stacked: hasBars, bounds: hasBars ? 'data' : 'ticks', beginAtZero: true, suggestedMax: 1, border: {display: false}, ticks: {color: text, includeBounds: !hasBars, precision: 0, maxTicksLimit: 5}, grid: {color: () => colour('line')}}
+        y: {stacked: hasBars, min: hasBars ? lowest(chart.data) : undefined, beginAtZero: true, suggestedMax: 1, border: {display: false}, ticks: {color: text, includeBounds: false, precision: 0, maxTicksLimit: 5}, grid: {color: () => colour('line')}}
       }
     };
   };

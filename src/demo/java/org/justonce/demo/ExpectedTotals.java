@@ -100,7 +100,7 @@ final class ExpectedTotals {
         Total.euros(
             "paid", paidByCardMinor + paidByTransferMinor, sum(orders.stream(), "paidMinor")),
         Total.euros("refunded", refundedMinor, sum(orders.stream(), "refundedMinor")),
-        Total.euros("waiting for an operator", unappliedMinor, sum(unapplied, "amountMinor")),
+        Total.euros("unapplied", unappliedMinor, sum(unapplied, "amountMinor")),
         Total.euros(
             "balance at the card provider", paidByCardMinor - refundedMinor, providerBalanceMinor));
   }

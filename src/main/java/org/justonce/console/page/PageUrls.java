@@ -36,7 +36,7 @@ public class PageUrls {
   }
 
   public static String parameter(String name, Object value) {
-    return name + "=" + URLEncoder.encode(String.valueOf(value), StandardCharsets.UTF_8);
+    return name + "=" + URLEncoder.encode(Objects.toString(value, ""), StandardCharsets.UTF_8);
   }
 
   /** Returns the file name of the current page, such as {@code orders.xhtml}. */
@@ -60,7 +60,7 @@ public class PageUrls {
     return urlWith(
         Stream.concat(
             parametersExcept(Set.copyOf(List.of("after", name))),
-            Stream.of(parameter(name, Objects.toString(value, "")))));
+            Stream.of(parameter(name, value))));
   }
 
   /** Returns the URL of the list page after a cursor; a null or empty cursor gives page one. */
@@ -97,13 +97,12 @@ public class PageUrls {
             parametersExceptTime(), Stream.of(parameter("from", from), parameter("to", to))));
   }
 
-  /** Returns the URL of another page with this page's days and tenant. */
-  public String samePeriodOn(String page) {
-    String query =
-        parametersExcept(Set.of())
-            .filter(pair -> pair.matches("(from|to|tenant)=.*"))
-            .collect(Collectors.joining("&"));
-    return page + ".xhtml" + (query.isEmpty() ? "" : "?" + query);
+  /** Returns the URL of another page for these days and this page's tenant. A day may be null. */
+  public String toPeriod(String page, String from, String to) {
+    String tenant = ConsolePage.request().getParameter("tenant");
+    return url(
+        page + ".xhtml",
+        Stream.of(parameter("from", from), parameter("to", to), parameter("tenant", tenant)));
   }
 
   /** Returns the current URL with the last 24 hours as its time range. */
@@ -138,10 +137,15 @@ public class PageUrls {
   }
 
   private String urlWith(Stream<String> pairs) {
+    return url(getPage(), pairs);
+  }
+
+  /** Leaves out the parameters without a value. */
+  private static String url(String page, Stream<String> pairs) {
     String query =
         pairs
             .filter(pair -> pair.indexOf('=') < pair.length() - 1)
             .collect(Collectors.joining("&"));
-    return query.isEmpty() ? getPage() : getPage() + "?" + query;
+    return query.isEmpty() ? page : page + "?" + query;
   }
 }

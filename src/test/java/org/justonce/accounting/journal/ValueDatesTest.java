@@ -3,10 +3,11 @@ package org.justonce.accounting.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.LocalTime;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,16 +47,25 @@ class ValueDatesTest extends JournalFixture {
     return shop.services.journal.statements(days(day, day, TenantScope.ALL)).get(0);
   }
 
-  /** The net change by value date of each day up to this one. */
+  /** The net change by value date of each day up to this one, which the trend must show too. */
   private List<Integer> byValueDate(int lastDay) {
     shop.services.journalJobs.post();
-    return IntStream.rangeClosed(0, lastDay)
-        .mapToObj(
-            day ->
-                shop.services.journal.statements(days(day, day, TenantScope.ALL)).stream()
-                    .mapToInt(each -> each.total(StatementFigure.NET_BY_VALUE_DATE).intValue())
-                    .sum())
-        .toList();
+    List<Statement> trend = shop.services.journal.byValueDate(days(0, 29, TenantScope.ALL));
+    List<Integer> sums = new ArrayList<>();
+    for (int day = 0; day <= lastDay; day++) {
+      LocalDate date = firstDay.plusDays(day);
+      sums.add(
+          shop.services.journal.statements(days(day, day, TenantScope.ALL)).stream()
+              .mapToInt(each -> each.total(StatementFigure.NET_BY_VALUE_DATE).intValue())
+              .sum());
+      assertThat(
+              trend.stream()
+                  .mapToInt(each -> each.sumOfDay(StatementFigure.NET, date).intValue())
+                  .sum())
+          .as("the trend on day %d", day)
+          .isEqualTo(sums.get(day));
+    }
+    return sums;
   }
 
   @Test

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.justonce.order.AttemptOutcome;
 import org.justonce.order.HistoryView;
+import org.justonce.order.OrderStatus;
 import org.justonce.payment.Door;
 
 /** Tests how the console words the entries of an order's history. */
@@ -18,7 +19,8 @@ class TimelineTest {
       String type, AttemptOutcome outcome, String actor, String note) {
     return Timeline.entry(
         new HistoryView(
-            "", type, TIME, null, outcome, null, null, null, 2580L, "EUR", null, actor, note));
+            "", type, TIME, null, outcome, null, null, null, 2580L, "EUR", null, actor, note),
+        OrderStatus.PAID);
   }
 
   @Test
@@ -39,7 +41,7 @@ class TimelineTest {
             null,
             null);
 
-    assertThat(Timeline.entry(entry))
+    assertThat(Timeline.entry(entry, OrderStatus.PAID))
         .isEqualTo(
             new Timeline.Entry(
                 TIME,
@@ -70,6 +72,18 @@ class TimelineTest {
                 "domain",
                 null));
     assertThat(entry("payment-attempt", AttemptOutcome.REFUSED, null, null).layer()).isNull();
+  }
+
+  @Test
+  void aPaymentForAnEndedOrderSaysHowThatEnded() {
+    assertThat(
+            Stream.of(OrderStatus.PAID, OrderStatus.CANCELLED, OrderStatus.EXPIRED, null)
+                .map(status -> Timeline.describeReason("order-state-conflict", status)))
+        .containsExactly(
+            "the order was already paid",
+            "the order was already cancelled",
+            "the order was already expired",
+            "the order was not awaiting payment");
   }
 
   @Test

@@ -3,6 +3,7 @@ package org.justonce.console.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigInteger;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -94,5 +95,19 @@ class AmountsTest {
         .startsWith("Of the payment's €5.00, €0.30 were refunded or are disputed. ");
     assertThat(amounts.formatAmountsIn("The returned units of '500 EUR' must be at most 1."))
         .isEqualTo("The returned units of '500 EUR' must be at most 1.");
+  }
+
+  @Test
+  void sumsAreKeptApartByCurrencyAndUnreadableAmountsAreCounted() {
+    record Money(String currency, Long minor) {}
+    List<Money> items =
+        List.of(
+            new Money("USD", 500L),
+            new Money("EUR", Long.MAX_VALUE),
+            new Money(null, null),
+            new Money("EUR", 3L));
+
+    assertThat(Amounts.formatSums(items, Money::currency, Money::minor))
+        .isEqualTo("€92,233,720,368,547,758.10, $5.00, 1 with an unreadable amount");
   }
 }

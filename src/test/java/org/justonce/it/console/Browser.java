@@ -320,6 +320,24 @@ final class Browser implements AutoCloseable {
             name);
   }
 
+  /** Returns the text of each visible element that matches the selector. */
+  List<String> texts(String selector) {
+    return driver.findElements(By.cssSelector(selector)).stream()
+        .filter(WebElement::isDisplayed)
+        .map(element -> element.getText().replace('\n', ' '))
+        .toList();
+  }
+
+  /** Returns where on the page each element that matches the selector is. */
+  List<Rectangle> boxes(String selector) {
+    return driver.findElements(By.cssSelector(selector)).stream().map(WebElement::getRect).toList();
+  }
+
+  /** Clicks the first element that matches the selector. */
+  void clickOn(String selector) {
+    click(find(By.cssSelector(selector)));
+  }
+
   boolean hasElement(String selector) {
     return !driver.findElements(By.cssSelector(selector)).isEmpty();
   }
@@ -401,9 +419,14 @@ final class Browser implements AutoCloseable {
   }
 
   void setWidth(int pixels) {
+    setSize(pixels, 900);
+  }
+
+  void setSize(int widthPixels, int heightPixels) {
     driver.executeCdpCommand(
         "Emulation.setDeviceMetricsOverride",
-        Map.of("width", pixels, "height", 900, "deviceScaleFactor", 1, "mobile", false));
+        Map.of(
+            "width", widthPixels, "height", heightPixels, "deviceScaleFactor", 1, "mobile", false));
     driver.executeAsyncScript("requestAnimationFrame(() => requestAnimationFrame(arguments[0]))");
   }
 
@@ -445,11 +468,13 @@ final class Browser implements AutoCloseable {
         .isEmpty();
   }
 
-  /** Saves a screenshot to {@code target/screenshots}. */
-  void screenshot(String name) {
+  /** Saves a screenshot to {@code target/screenshots}, and returns its file. */
+  Path screenshot(String name) {
+    driver.executeAsyncScript("document.fonts.ready.then(() => arguments[0]())");
     try {
       Files.createDirectories(SCREENSHOTS);
-      Files.write(SCREENSHOTS.resolve(name + ".png"), driver.getScreenshotAs(OutputType.BYTES));
+      return Files.write(
+          SCREENSHOTS.resolve(name + ".png"), driver.getScreenshotAs(OutputType.BYTES));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
