@@ -67,12 +67,18 @@ public class OverviewPage {
       }
       overdue =
           orders.inState(OrderList.State.OVERDUE, new Paging(Sort.OLDEST, null, MAX_OVERDUE_COUNT));
-      statements = ConsolePage.searchOrShowError(() -> journal.byValueDate(period), null);
+      statements = ConsolePage.searchOrShowError(this::readStatements, null);
     } catch (RuntimeException e) {
       if (database.classify(e) == StoreFailure.OTHER) {
         throw e;
       }
     }
+  }
+
+  private List<Statement> readStatements() {
+    return journal.byValueDate(period).stream()
+        .sorted(Comparator.comparing(each -> -each.days().size()))
+        .toList();
   }
 
   private Duplicates duplicates(String layer, String recognizedBy, HourlyStatistic figure) {
@@ -81,26 +87,31 @@ public class OverviewPage {
     return new Duplicates(layer, recognizedBy, String.format(Locale.ENGLISH, "%,d", count));
   }
 
-  /** The last 30 days in each currency; null if they cannot be read. */
+  /**
+   * The last 30 days in each currency; null if they cannot be read. The first is the main currency,
+   * in which money has moved on the most days.
+   */
   public List<Statement> getStatements() {
     return statements;
   }
 
-  /** The figures that add up to today's net change. The rare ones are left out if they are zero. */
-  public List<StatementFigure> figuresOfToday(Statement statement) {
+  public String sumOf(Statement statement, StatementFigure figure, int daysAgo) {
+    return Amounts.format(
+        statement.sumOfDay(figure, period.to().minusDays(daysAgo)), statement.currency());
+  }
+
+  /** The figures that add up to the main currency's net change. Rare ones are left out if zero. */
+  public List<StatementFigure> getFiguresOfToday() {
     Stream<StatementFigure> rare =
         Stream.of(StatementFigure.DISPUTED, StatementFigure.REVERSED, StatementFigure.REALLOCATED)
-            .filter(figure -> statement.sumOfDay(figure, period.to()).signum() != 0);
+            .filter(figure -> statements.get(0).sumOfDay(figure, period.to()).signum() != 0);
     return Stream.concat(Stream.of(StatementFigure.RECEIVED, StatementFigure.REFUNDED), rare)
         .toList();
   }
 
-  /** The trend of the currency in which money has moved on the most days. */
   public List<Chart> getCharts() {
-    return statements.stream().max(Comparator.comparing(each -> each.days().size())).stream()
-        .map(
-            each -> DailyChart.of("Last 30 days, by value date", each, period, StatementFigure.NET))
-        .toList();
+    String title = "Last 30 days, by value date";
+    return List.of(DailyChart.of(title, statements.get(0), period, StatementFigure.NET));
   }
 
   /** The oldest overdue invoices; null if they cannot be read. */

@@ -23,6 +23,7 @@ public class Labels {
           entry("INVENTORY_RESERVED", "Awaiting payment"),
           entry("API", "API"),
           entry("ANY", "All"),
+          entry("UNASSIGNED_REVERSAL", "Unassigned refund or dispute"),
           entry("ALLOCATION", "Moved in or out"),
           entry("WRITE_OFF", "Write-off"),
           entry("true", "Yes"),

@@ -319,9 +319,9 @@ class JournalEntriesTest extends JournalFixture {
             "Disputed -60",
             "Reversed 60",
             "Net change 120",
-            "Unallocated at the start 507",
+            "Unapplied at the start 507",
             "Net applied to orders 580",
-            "Unallocated at the end 47",
+            "Unapplied at the end 47",
             "Written off 30");
     assertThat(statement.sum(StatementFigure.NET, BANK)).isEqualTo(BigInteger.valueOf(120));
   }

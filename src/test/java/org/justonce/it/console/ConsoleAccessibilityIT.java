@@ -69,6 +69,7 @@ class ConsoleAccessibilityIT {
         browser.open(page + queries.getOrDefault(page, ""));
         browser.assertAccessibleAndResponsive(page);
       }
+      assertThat(browser.texts(".state.bad")).contains("Deadline passed");
       assertThat(browser.logEntries()).isEmpty();
     }
   }

@@ -247,10 +247,10 @@ abstract class ConsoleDiagnosticsContract {
     assertThat(api.get("/api/v1/admin/money/check").send().text())
         .contains("UNASSIGNED_REVERSAL", payment);
     assertThat(operator.open("money.xhtml?check=true").text())
-        .contains("Unassigned reversal", "payment.xhtml?id=" + payment);
+        .contains("Unassigned refund or dispute", "payment.xhtml?id=" + payment);
     await()
         .untilAsserted(
-            () -> assertThat(operator.read("index.xhtml")).contains("unassigned reversal"));
+            () -> assertThat(operator.read("index.xhtml")).contains("unassigned refund"));
     assertThat(operator.read("orders.xhtml?providerRef=" + transfer.providerRef()))
         .contains("1.00");
 

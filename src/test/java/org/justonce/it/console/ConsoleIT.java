@@ -112,7 +112,7 @@ class ConsoleIT {
         file, "Artikelnummer;Name;Preis;Preis;Bestand\n" + key + ";Tee;2,00;4,90;12\n");
     logInAsOperator();
     browser.follow("Products");
-    browser.follow("import the file");
+    browser.follow("Import a file");
     browser.assertAccessible();
     browser.chooseFile("File", file);
     browser.press("Show what would change");
@@ -609,7 +609,7 @@ class ConsoleIT {
         .isEqualTo("401 unauthenticated");
 
     browser.press("Log out");
-    browser.awaitText("Justonce console");
+    browser.awaitText("Log in to the console");
     assertThat(withSession(session, "/admin/index.xhtml").status()).isEqualTo(302);
     browser.open("index.xhtml");
     assertThat(browser.title()).startsWith("Log in");

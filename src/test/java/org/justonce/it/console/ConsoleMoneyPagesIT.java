@@ -255,7 +255,7 @@ class ConsoleMoneyPagesIT {
     assertThat(agent.read("orders.xhtml?status=OVERDUE"))
         .contains(
             "Customer Total Open amount Status Due date",
-            "=ann@example.org €100.00 €60.00 Awaiting payment Overdue 2 Jan 2020, 12:00");
+            "=ann@example.org €100.00 €60.00 Overdue 2 Jan 2020, 12:00");
     assertThat(agent.read("orders.xhtml?status=HELD"))
         .contains("Status Capture before", "00042 €100.00 €100.00 Awaiting payment Authorized in ");
     assertThat(csv(agent, "orders.xhtml?status=OVERDUE").get(1))
@@ -290,7 +290,7 @@ class ConsoleMoneyPagesIT {
           List.of("index.xhtml", "money.xhtml", "refunds.xhtml", "orders.xhtml?status=OWED")) {
         browser.setWidth(1280);
         browser.open(page);
-        assertThat(browser.hasElement("td.number")).as(page).isTrue();
+        assertThat(browser.hasElement("td.number, .figures dd")).as(page).isTrue();
         assertThat(browser.text())
             .as("the titles of " + page)
             .containsPattern("Net|Amount|Open amount");

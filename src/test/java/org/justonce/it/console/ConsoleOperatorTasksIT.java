@@ -166,16 +166,11 @@ class ConsoleOperatorTasksIT {
 
     assertThat(browser.text())
         .containsSubsequence(
-            "Payments",
-            "Needs attention",
-            "unapplied payment",
-            "Apply the money to an order",
-            "Orders placed",
-            "This hour");
+            "Payments", "Needs attention", "unapplied payment", "applies the money to an order");
     browser.followLinkContaining("unapplied payment");
     browser.follow("tx-" + id);
-    browser.awaitText("The payment names it.");
-    assertThat(browser.attribute("nav [aria-current=true]", "href")).isEqualTo("payments.xhtml");
+    browser.awaitText("The payment names it");
+    assertThat(browser.attribute("#menu [aria-current=true]", "href")).isEqualTo("payments.xhtml");
     browser.type("Reason", "it names the shop's number");
     browser.pressAndConfirm("Apply to this order");
     browser.awaitText("The order is paid.");
@@ -226,7 +221,7 @@ class ConsoleOperatorTasksIT {
     browser.follow("Last 24 hours");
     await().until(() -> browser.url().endsWith("hours=24"));
     browser.awaitText("just now");
-    assertClicks(2);
+    assertClicks(3);
 
     browser.press("Total");
     await().until(() -> browser.hasElement("th.by-amount[aria-sort=descending]"));
@@ -283,7 +278,7 @@ class ConsoleOperatorTasksIT {
     browser.type("Reason for revoking", "replaced " + id);
     browser.pressAndConfirm("Revoke key");
     browser.awaitText("The key is revoked");
-    assertClicks(6);
+    assertClicks(7);
     assertThat(app.as(oldKey).get(Api.ORDERS).send().status()).isEqualTo(401);
     assertThat(app.as(newKey).get(Api.ORDERS).send().status()).isEqualTo(200);
 
@@ -292,7 +287,7 @@ class ConsoleOperatorTasksIT {
     browser.awaitText("replaced " + id);
     browser.follow("API key revoked");
     browser.awaitStatusBadge("Disabled");
-    assertClicks(2);
+    assertClicks(3);
   }
 
   @Test
@@ -321,7 +316,7 @@ class ConsoleOperatorTasksIT {
   }
 
   @Test
-  void lastMonthsExportIsThreeClicksAway() {
+  void theTabsOfAccountingKeepLastMonthForItsExports() {
     await("a month that does not end during the test")
         .atMost(Duration.ofMinutes(3))
         .until(
@@ -331,12 +326,14 @@ class ConsoleOperatorTasksIT {
     YearMonth lastMonth = YearMonth.now(ZoneOffset.UTC).minusMonths(1);
     startAtOverview();
 
-    browser.follow("Daily totals");
+    browser.follow("Accounting");
     browser.follow("Last month");
     browser.awaitText(lastMonth.atDay(1) + " to " + lastMonth.atEndOfMonth());
+    browser.follow("Daily totals");
+    browser.awaitText("in its present state");
 
-    assertClicks(2);
-    assertThat(browser.attribute("dd.tools a", "href"))
+    assertClicks(3);
+    assertThat(browser.attribute(".files a[href*=movements]", "href"))
         .isEqualTo(
             "money.xhtml?from=%s&to=%s&movements=true&format=xlsx"
                 .formatted(lastMonth.atDay(1), lastMonth.atEndOfMonth()));

@@ -53,7 +53,7 @@ class ConsoleProductsIT {
     assertThat(moveStock("-2", "broken").status()).isEqualTo(302);
     assertThat(moveStock("50", "delivery-1").status()).isEqualTo(302);
     assertThat(operator.open(productPage).text())
-        .contains("<dt>Price</dt><dd>€4.90</dd>", "value=\"4.90\"")
+        .contains("<p class=\"lead\">€4.90", "value=\"4.90\"")
         .contains("<dt>Available</dt><dd>48</dd>")
         .contains("delivery-1");
     assertThat(app.acme().order(sku, 1).send().status()).isEqualTo(201);

@@ -75,15 +75,15 @@ class ConsoleStatementIT {
     try (Browser browser = loggedInBrowser()) {
       browser.open("statement.xhtml");
       assertThat(browser.text())
-          .contains("Provisional", "Received TND 1,851.840", "Unallocated at the end ISK 617,280");
+          .contains("Provisional", "Received TND 1,851.840", "Unapplied at the end ISK 617,280");
       browser.assertAccessibleAndResponsive("statement-of-five-currencies");
 
       browser.follow("-TND 123.456");
-      browser.awaitText("Save as Excel file");
+      browser.awaitText("Provider and references");
       assertThat(browser.text()).contains("-TND 123.456").doesNotContain("1,234.560", "ISK");
       browser.open("statement.xhtml");
       browser.follow("TND 617.280");
-      browser.awaitText("Save as Excel file");
+      browser.awaitText("Provider and references");
       assertThat(browser.text()).contains("TND 617.280", "stray-").doesNotContain("123.456");
       browser.open("journal.xhtml?currency=IDR");
       browser.assertAccessibleAndResponsive("journal-of-large-amounts");
@@ -123,7 +123,7 @@ class ConsoleStatementIT {
       browser.pressAndConfirm("Mark as paid");
       browser.awaitStatusBadge("Paid");
       browser.open("journal.xhtml?currency=RON");
-      assertThat(browser.text()).contains("Value date 2024-02-29", "RON 12.90");
+      assertThat(browser.text()).contains("Value date", "2024-02-29 Payment RON 12.90");
     }
   }
 

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -65,6 +66,7 @@ abstract class ConsoleSupportContract {
             .withAmount(amountMinor)
             .asCallback()
             .replace("settled", eventType)
+            .replace("2026-01-01T00:00:00Z", Instant.now().toString())
             .replace(
                 "\"orderId\"", "\"%s\":\"%s\",\"orderId\"".formatted(field, eventType + tenant));
     assertThat(app.webhooks().deliver(eventType + tenant, event).send().status()).isEqualTo(200);
@@ -88,12 +90,13 @@ abstract class ConsoleSupportContract {
             email + ",")) {
       assertThat(search(agent, searchTerm))
           .as(searchTerm)
-          .containsSubsequence("W-2 €2.00 Awaiting payment", "W-1 €1.00")
+          .containsSubsequence(
+              "W-2 " + email + " €2.00 Awaiting payment", "W-1 " + email + " €1.00")
           .doesNotContain("G-");
     }
     assertThat(search(operator, email)).contains("W-1", "G-" + tenant);
     assertThat(operator.read("order.xhtml?id=" + first))
-        .contains(email, "W-2 €2.00")
+        .contains(email, "W-2 Awaiting payment €2.00")
         .doesNotContain("G-");
     assertThat(agent.open("search.xhtml?q=w-2").header("Location").orElseThrow()).endsWith(second);
 
@@ -224,7 +227,7 @@ abstract class ConsoleSupportContract {
     sendWebhook(placeAndPay("W-2", 700), "disputed", "disputeRef", 700);
 
     assertThat(agent.read("index.xhtml"))
-        .contains("Received €1,207.00 Refunds €25.50 Disputes €7.00 Net €1,174.50")
+        .contains("Net change €1,174.50 Received €1,207.00 Refunded -€25.50 Disputed -€7.00")
         .doesNotContain("Duplicates");
   }
 
@@ -265,7 +268,8 @@ abstract class ConsoleSupportContract {
   /** Duplicates are caught by idempotency key (API), business rule (Domain) or message id. */
   private long duplicateCount(String layer) {
     Matcher count =
-        Pattern.compile(layer + " layer ([0-9,]+)").matcher(operator.read("index.xhtml"));
+        Pattern.compile(layer + " layer Same [a-z ]+ ([0-9,]+)")
+            .matcher(operator.read("index.xhtml"));
     assertThat(count.find()).isTrue();
     return Long.parseLong(count.group(1).replace(",", ""));
   }

@@ -267,7 +267,7 @@ class CorrectionsIT {
     String page = "payment.xhtml?id=" + fixtures.reportPayment(reference, invoice, 1500);
 
     assertThat(console.read(page))
-        .contains("The payment names it. €0.00 owed and €15.00 written off")
+        .contains("The payment names it €0.00 owed and €15.00 written off")
         .doesNotContain("Refund it", "may be the same money");
     console.submit(
         page,

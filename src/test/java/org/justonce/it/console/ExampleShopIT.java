@@ -157,6 +157,7 @@ class ExampleShopIT {
       assertThat(browser.text()).contains(reference, "card declined", "Ann Lee");
       browser.type("Reason", "changed my mind");
       browser.type("Returned units of Hand grinder", "1");
+      browser.type("Amount (EUR)", "178.00");
       browser.pressAndConfirm("Refund");
       browser.awaitText("2 × €89.00\n1 returned");
       browser.assertAccessibleAndResponsive("order-with-return");

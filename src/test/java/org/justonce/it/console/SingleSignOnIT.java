@@ -128,7 +128,7 @@ class SingleSignOnIT {
       browser.pressAndConfirm("Approve");
       browser.awaitText("approved and carried out");
       browser.open("index.xhtml");
-      browser.awaitText("1 manual refund");
+      browser.awaitText("1 refund needs manual action");
       browser.follow("1 approval request");
       browser.follow("Refund");
       browser.awaitText("of €9,000.00 is pending on this order, by sam");

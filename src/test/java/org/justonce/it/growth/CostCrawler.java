@@ -132,7 +132,9 @@ final class CostCrawler {
   }
 
   private Stream<String> queryParameters(String name, List<String> choices) {
-    List<String> values = choices.isEmpty() ? script.valuesOf(name) : choices;
+    // The script chooses the tenants, so that they include a small one and an unknown one.
+    List<String> values =
+        choices.isEmpty() || name.equals("tenant") ? script.valuesOf(name) : choices;
     if (values.isEmpty()) {
       failures.add("no values for ?" + name);
     }

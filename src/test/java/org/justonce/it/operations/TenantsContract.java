@@ -127,8 +127,8 @@ abstract class TenantsContract {
   @Test
   void countsAndTotalsCoverOnlyTheOperatorsTenant() {
     assertThat(console.read("index.xhtml"))
-        .contains(" 1 unapplied payment ", " 1 open dispute ")
-        .doesNotContain("Orders placed");
+        .contains(" 1 unapplied payment: €1.00 ", " 1 open dispute ")
+        .doesNotContain("Duplicates");
     assertThat(financeApi.get(Api.ADMIN + "/money").send().text())
         .contains("\"waitingMinor\":100,")
         .isEqualTo(
