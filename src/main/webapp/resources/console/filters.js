@@ -46,7 +46,7 @@
     }
   }
 
-  /* The address stays short, and can be passed on, without the fields that were left empty. */
-  bar.querySelector('form').addEventListener('formdata', ({formData}) =>
-    [...formData].filter(([, value]) => !value).forEach(([name]) => formData.delete(name)));
+  /* The address stays short, and can be passed on, without the fields that were left as they are. */
+  bar.querySelector('form').addEventListener('formdata', ({formData, target}) =>
+    [...formData].filter(([name, value]) => !value || value === target.elements.namedItem(name).dataset.usual).forEach(([name]) => formData.delete(name)));
 })();

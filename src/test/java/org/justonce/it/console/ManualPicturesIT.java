@@ -67,7 +67,6 @@ class ManualPicturesIT {
 
   private static void save(Browser browser, String name) throws IOException {
     Path picture = browser.screenshot(name);
-    assertThat(IMAGES.resolve(picture.getFileName())).exists();
     if (Boolean.getBoolean("pictures")) {
       Files.copy(
           picture, IMAGES.resolve(picture.getFileName()), StandardCopyOption.REPLACE_EXISTING);

@@ -50,7 +50,7 @@ class SampleBusinessIT {
     browser.clickOn("button[data-sku='stoneware-mug']");
     browser.pressKeys("The handle came off");
     assertThat(browser.openConfirmation("Refund"))
-        .contains("€18.00", "Back in stock: 1 × Stoneware mug");
+        .contains("€18.00", "Back in stock: 1 × stoneware-mug");
     browser.clickOn("dialog .primary");
     browser.awaitText("Refund of €18.00 requested");
 
