@@ -13,7 +13,6 @@ import org.justonce.application.TenantScope;
 import org.justonce.application.paging.Paging;
 import org.justonce.application.paging.SortedQuery;
 import org.justonce.order.query.OrderList;
-import org.justonce.order.query.PaymentList;
 import org.justonce.platform.Database;
 import org.justonce.platform.StoredInstant;
 
@@ -39,11 +38,6 @@ public class Backlogs {
   @Inject
   public Backlogs(Database database) {
     this.database = database;
-  }
-
-  /** Counts payments not applied to an order, except those made for other applications. */
-  public Backlog unappliedPayments() {
-    return count("recorded_at", "payment WHERE " + PaymentList.NEEDS_OPERATOR);
   }
 
   /** Counts the refunds and disputes that an operator must assign to parts of their receipts. */
@@ -72,12 +66,6 @@ public class Backlogs {
   /** Counts uncaptured payment authorizations that expire within a day. */
   public Backlog expiringAuthorizations() {
     return count("recorded_at", OrderList.expiringHoldsSql(database));
-  }
-
-  public Backlog openDisputes() {
-    return count(
-        "told_at",
-        "money_back b WHERE state = 'OPEN' AND " + MovementSql.excludeOtherApplications("b"));
   }
 
   /** Counts providers whose polling began failing before {@code since} and is still retried. */

@@ -30,7 +30,7 @@ import org.justonce.security.CurrentCaller;
 public class PaymentList {
 
   /** SQL for payments that need an operator. It has no parameters, to match a partial index. */
-  public static final String NEEDS_OPERATOR =
+  private static final String NEEDS_OPERATOR =
       "status = 'UNAPPLIED' AND reason <> '" + Payment.OTHER_APPLICATION + "'";
 
   private static final int MAX_NAMES_PER_QUERY = 200;
