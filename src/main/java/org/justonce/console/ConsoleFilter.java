@@ -8,9 +8,9 @@ import jakarta.servlet.annotation.WebFilter;
 import jakarta.servlet.http.HttpFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
-import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.regex.Pattern;
 import org.justonce.admin.Sender;
 import org.justonce.application.transfer.Transfer;
 import org.justonce.idempotency.UnprotectedCalls;
@@ -42,6 +42,8 @@ public class ConsoleFilter extends HttpFilter {
 
   /** The field that the scripts of a page add to its forms. */
   private static final String NONCE = "primefaces.nonce";
+
+  private static final Pattern PAGE_PATH = Pattern.compile("/admin/[\\w-]+\\.xhtml");
 
   private static final String LOGIN = "/admin/login.xhtml";
 
@@ -100,7 +102,9 @@ public class ConsoleFilter extends HttpFilter {
             "You are not logged in. Allow scripts for this page in your browser, then open it again.");
         return;
       }
-      if (access.authorize(request, response) && awaitTurn(request, response)) {
+      if (access.authorize(request, response)
+          && checkPageExists(request, response)
+          && awaitTurn(request, response)) {
         CurrentCaller.runChainAsCaller(request, served, chain);
       }
     } catch (ServletException | RuntimeException e) {
@@ -115,6 +119,23 @@ public class ConsoleFilter extends HttpFilter {
       }
       served.send();
     }
+  }
+
+  /** Sends a page for people and returns false if the console has no such page. */
+  private static boolean checkPageExists(HttpServletRequest request, HttpServletResponse response)
+      throws IOException {
+    String path = request.getServletPath();
+    if (!PAGE_PATH.matcher(path).matches()
+        || request.getServletContext().getResource(path) != null) {
+      return true;
+    }
+    ConsoleAnswer.page(
+        request,
+        response,
+        HttpServletResponse.SC_NOT_FOUND,
+        "Page not found",
+        "The menu of the overview leads to every page.");
+    return false;
   }
 
   /** False when the request has been rejected. Scripts and styles need no turn. */
@@ -136,10 +157,7 @@ public class ConsoleFilter extends HttpFilter {
 
   private void answer(HttpServletRequest request, HttpServletResponse response, Exception e)
       throws IOException {
-    if (e.getCause() instanceof FileNotFoundException) {
-      ConsoleAnswer.page(
-          request, response, 404, "Page not found", "The overview links to all pages.");
-    } else if (isOfABrokenForm(e)) {
+    if (isOfABrokenForm(e)) {
       ConsoleAnswer.page(
           request,
           response,

@@ -71,6 +71,14 @@ class ConsoleFormsIT {
   }
 
   @Test
+  void aMistypedAddressShowsAPageInsteadOfJson() {
+    Answer answer = operator.open("nothing.xhtml");
+
+    assertThat(answer.status()).isEqualTo(404);
+    assertThat(answer.text()).contains("<h1>Page not found</h1>");
+  }
+
+  @Test
   void anInvalidTimeInAMessageFilterIsRejected() {
     assertThat(operator.read("message-failures.xhtml?failedBefore=yesterday"))
         .contains("must be a UTC time such as");
