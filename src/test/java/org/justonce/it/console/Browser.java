@@ -430,6 +430,10 @@ final class Browser implements AutoCloseable {
     driver.executeAsyncScript("requestAnimationFrame(() => requestAnimationFrame(arguments[0]))");
   }
 
+  void hideScrollbars() {
+    driver.executeCdpCommand("Emulation.setScrollbarsHidden", Map.of("hidden", true));
+  }
+
   boolean isWiderThanItsWindow() {
     return (Boolean)
         driver.executeScript(

@@ -30,6 +30,7 @@ class ManualPicturesIT {
   void eachPictureShowsWhatTheManualSays(TestBed bed, @TempDir Path dataFolder) throws IOException {
     try (SampleServer sample = new SampleServer(bed, "pictures", dataFolder);
         Browser browser = sample.logIn()) {
+      browser.hideScrollbars();
       // The counts of duplicates are stored every few seconds.
       await()
           .atMost(Duration.ofMinutes(1))
