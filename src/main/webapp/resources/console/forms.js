@@ -74,6 +74,10 @@
   /* A form that moves money returns from the server with its plan. */
   const plan = document.querySelector('dialog.plan');
   plan?.showModal();
+  if (!plan && document.querySelector('.messages li')) {
+    /* The keyboard goes on from the result of a form, and a screen reader says that first. */
+    Object.assign(document.querySelector('.messages'), {tabIndex: -1}).focus({preventScroll: true});
+  }
   plan?.addEventListener('close', () => {
     const pressed = [...plan.querySelectorAll('input')].map(field => document.getElementById(field.name)).find(element => element?.matches('button'));
     plan.remove();

@@ -4,6 +4,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.justonce.admin.approval.Approval;
 import org.justonce.admin.approval.ApprovalStore;
@@ -15,6 +16,7 @@ import org.justonce.application.paging.TimeSlice;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.Concern;
 import org.justonce.console.page.PageUrls;
+import org.justonce.console.page.Times;
 import org.justonce.inquiry.Backlogs;
 import org.justonce.inquiry.DisputeList;
 import org.justonce.inquiry.UnassignedReversal;
@@ -70,18 +72,25 @@ class BusinessConcerns {
         unassignedReversals(),
         overrefundedOrders(),
         expiringAuthorizations(),
-        concern(
-            disputes
-                .page(
-                    CurrentCaller.scope(),
-                    DisputeList.State.OPEN,
-                    TimeRange.UNBOUNDED,
-                    OLDEST_FIRST)
-                .stream()
-                .map(DisputeList.Row::at),
-            "open dispute",
-            "Send your evidence to the provider before it is due.",
-            "disputes.xhtml"));
+        openDisputes());
+  }
+
+  private Concern openDisputes() {
+    List<DisputeList.Row> open =
+        disputes.page(
+            CurrentCaller.scope(), DisputeList.State.OPEN, TimeRange.UNBOUNDED, OLDEST_FIRST);
+    String deadline =
+        open.stream()
+            .map(DisputeList.Row::dueBy)
+            .filter(Objects::nonNull)
+            .min(Instant::compareTo)
+            .map(dueBy -> " The first deadline is " + Times.formatExact(dueBy) + ".")
+            .orElse("");
+    return concern(
+        open.stream().map(DisputeList.Row::at),
+        "open dispute",
+        "Send your evidence to the provider." + deadline,
+        "disputes.xhtml");
   }
 
   private Concern unappliedPayments() {

@@ -110,7 +110,7 @@ public class OverviewPage {
   }
 
   public List<Chart> getCharts() {
-    String title = "Last 30 days, by value date";
+    String title = "Last 30 days";
     return List.of(DailyChart.of(title, statements.get(0), period, StatementFigure.NET));
   }
 

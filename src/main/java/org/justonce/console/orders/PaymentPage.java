@@ -11,6 +11,9 @@ import org.justonce.admin.ReceiptView;
 import org.justonce.admin.ResolvePayment;
 import org.justonce.admin.VisibleReceipts;
 import org.justonce.application.TenantScope;
+import org.justonce.application.paging.Paging;
+import org.justonce.application.paging.Sort;
+import org.justonce.application.paging.TimeRange;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.FormFields;
@@ -21,6 +24,7 @@ import org.justonce.console.page.ReasonForm;
 import org.justonce.console.page.Times;
 import org.justonce.correction.PaymentShare;
 import org.justonce.correction.ResolutionResult;
+import org.justonce.inquiry.AuditList;
 import org.justonce.order.OrderStatus;
 import org.justonce.order.OrderView;
 import org.justonce.order.query.OrderList;
@@ -35,6 +39,7 @@ import org.justonce.payment.ResolutionAction;
 import org.justonce.payment.receipt.ReceiptPart;
 import org.justonce.platform.StoredText;
 import org.justonce.provider.ProviderEventStore;
+import org.justonce.security.AuditAction;
 import org.justonce.security.CurrentCaller;
 
 /** The console page of a payment, with forms to resolve one that is unapplied (pays no order). */
@@ -50,6 +55,7 @@ public class PaymentPage extends ReasonForm {
   @Inject private OrderQueries orders;
   @Inject private OrderNames orderNames;
   @Inject private MoneyForms moneyForms;
+  @Inject private AuditList auditLog;
 
   private String id;
   private String orderId;
@@ -58,6 +64,7 @@ public class PaymentPage extends ReasonForm {
   private ReceiptPart possibleDuplicateOf;
   private long reversedMinor;
   private String orderHolding;
+  private AuditList.Row recording;
   private List<CandidateOrders.Candidate> candidates = List.of();
 
   public void load() {
@@ -66,6 +73,7 @@ public class PaymentPage extends ReasonForm {
     if (isUnapplied() && getPart() != null && !isOfOtherApplication()) {
       reversedMinor = receipt.whole().reversedMinor(getPart());
       possibleDuplicateOf = getPart().confirmation() == null ? findUnconfirmedPayment() : null;
+      recording = CurrentCaller.scope().isAll() ? findRecording() : null;
       candidates = candidateFinder.findFor(payment, ConsolePage.request().getParameter("for"));
       orderHolding =
           Optional.ofNullable(payment.claimedOrderId())
@@ -74,6 +82,22 @@ public class PaymentPage extends ReasonForm {
               .map(this::describeHolding)
               .orElse(null);
     }
+  }
+
+  private AuditList.Row findRecording() {
+    AuditList.Filter filter =
+        new AuditList.Filter(null, AuditAction.PAYMENT_RECORDED.name(), id, TimeRange.UNBOUNDED);
+    return auditLog.page(filter, new Paging(Sort.OLDEST, null, 1)).stream()
+        .findFirst()
+        .orElse(null);
+  }
+
+  /**
+   * Returns who entered this unapplied payment and why, or null. A login that is limited to one
+   * tenant gets null, because the reason may name another tenant's customers.
+   */
+  public AuditList.Row getRecording() {
+    return recording;
   }
 
   private String describeHolding(OrderView order) {

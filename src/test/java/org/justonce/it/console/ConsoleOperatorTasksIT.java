@@ -148,8 +148,11 @@ class ConsoleOperatorTasksIT {
     browser.awaitText("The order counts as paid with €0.50 less than is due.");
     browser.tabTo("Reason");
     browser.pressKeys("the bank has kept a fee", Keys.ENTER);
+    assertThat(browser.hasElement("dialog.plan")).as("Enter has chosen the write-off").isFalse();
+    browser.tabTo("Apply, and write off €0.50");
+    browser.pressKeys(Keys.ENTER);
     browser.awaitConfirmation();
-    browser.tabTo("Apply to this order");
+    browser.tabTo("Apply, and write off €0.50");
     browser.pressKeys(Keys.ENTER);
     browser.awaitText("The order is paid.");
 

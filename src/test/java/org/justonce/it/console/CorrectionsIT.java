@@ -377,7 +377,7 @@ class CorrectionsIT {
           "payment.xhtml?id=" + fixtures.reportPayment("short-" + reference, underpaid, 26_500));
       browser.type("Reason", "the rest follows");
       browser.assertAccessibleAndResponsive("part-payment");
-      browser.pressAndConfirm("Apply as part payment");
+      browser.pressAndConfirm("Apply as partial payment");
       browser.awaitText("€15.00 is still due.");
       browser.type("Move to order", "A-" + reference);
       browser.type("Reason for moving", "a mistake");

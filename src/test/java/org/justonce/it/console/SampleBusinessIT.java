@@ -50,9 +50,10 @@ class SampleBusinessIT {
     browser.clickOn("button[data-sku='stoneware-mug']");
     browser.pressKeys("The handle came off");
     assertThat(browser.openConfirmation("Refund"))
-        .contains("€18.00", "Back in stock: 1 × stoneware-mug");
+        .contains("€18.00", "Lindqvist", "Back in stock: 1 × stoneware-mug");
     browser.clickOn("dialog .primary");
     browser.awaitText("Refund of €18.00 requested");
+    assertThat(browser.hasElement(".messages:focus")).isTrue();
 
     // If the customer has several orders, the fifth click chooses one.
     assertThat(browser.takeClickCount()).isEqualTo(4);
@@ -81,6 +82,16 @@ class SampleBusinessIT {
     browser.fieldValue(AMOUNT);
     assertThat(browser.text())
         .contains("Nothing can be refunded. €158.40 was taken back in a dispute.");
+  }
+
+  @Test
+  void theOverviewAndTheOrderNameADisputesDeadline() {
+    String day = LocalDate.now(ZoneOffset.UTC).plusDays(9).toString();
+    browser.open("index.xhtml");
+    assertThat(browser.text()).contains("The first deadline is " + day);
+    browser.open("search.xhtml?q=W-2015");
+    assertThat(browser.text())
+        .contains("€158.40 is disputed. Send your evidence to demo by " + day);
   }
 
   @Test
@@ -168,6 +179,9 @@ class SampleBusinessIT {
             first -> assertThat(first).contains("INV-311", "mentions it", "Nordlicht Architects"),
             second -> assertThat(second).contains("INV-314", "Le Petit Matin"),
             third -> assertThat(third).contains("INV-312", "Café Morgenrot"));
+    assertThat(browser.text()).doesNotContain("an equal amount proves nothing");
+    browser.open("search.xhtml?q=SEPA-58204417");
+    assertThat(browser.text()).contains("an equal amount proves nothing", "coffee, with thanks");
     browser.open("search.xhtml?q=INV-312");
     assertThat(browser.text()).contains("It names no order.").doesNotContain("null");
   }
@@ -198,6 +212,7 @@ class SampleBusinessIT {
 
     browser.follow("Statement");
     browser.awaitText("Net change by value date " + netToday);
+    assertThat(browser.text()).contains("as on the overview, the net change is " + netToday);
   }
 
   @Test
