@@ -103,6 +103,17 @@ class GrowthIT {
 
   private static final int MAX_SMALL_TENANT_PAGES = 26 * 11 * 6;
 
+  /**
+   * Statements that look up at most 200 keys, at up to 4 pages each. The young shop may give them
+   * no baseline: each number of order names makes another statement, and a resend runs in the
+   * background.
+   */
+  private static final Pattern BATCH_STATEMENT =
+      Pattern.compile(
+          ".* claimed_order_id IN \\(.*|SELECT e.id, e.stream, \\(.* FIRST 200 ROWS ONLY");
+
+  private static final int MAX_BATCH_PAGES = 200 * 4;
+
   private static final String JOBS_LABEL = "all periodic jobs";
 
   /** Matches a substring search, which scans only a table's newest rows. Group 1 is the table. */
@@ -215,6 +226,8 @@ class GrowthIT {
                     && after.pagesPerCall() <= MAX_PAGES_PER_DAY)
                 || (SMALL_TENANT_REQUEST.matcher(request).matches()
                     && after.pagesPerCall() <= MAX_SMALL_TENANT_PAGES)
+                || (BATCH_STATEMENT.matcher(after.sql()).matches()
+                    && after.pagesPerCall() <= MAX_BATCH_PAGES)
                 || (search.matches() && smallTables.contains(search.group(1)));
         boolean hasGrown =
             after.pagesPerCall() > 2 * before.pagesPerCall() + PAGE_TOLERANCE
