@@ -12,7 +12,7 @@ pipeline {
   }
 
   stages {
-    // the agent is root or has Chromium, its driver, hledger, Node.js and Redis
+    // the agent has JDK 25 and Node.js 26, and is root or has Chromium, its driver, hledger and Redis
     stage('Tests') {
       steps {
         sh 'git clean -fdxq && .ci/run'

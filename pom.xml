@@ -15,25 +15,29 @@
   </licenses>
 
   <properties>
+    <!-- the oldest Java of the applications and servers that run our jars. CI and the container image use 25 -->
     <maven.compiler.release>17</maven.compiler.release>
+    <!-- the oldest JDK that can run this build; the profile lint raises it -->
+    <oldest-jdk>${maven.compiler.release}</oldest-jdk>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <!-- -Dopenliberty.version= builds with another version -->
     <openliberty.version>26.0.0.3</openliberty.version>
     <!-- in the server's lib folder -->
-    <artemis.version>2.57.0</artemis.version>
+    <artemis.version>2.58.0</artemis.version>
+    <!-- the newest that runs on Java 17 -->
     <derby.version>10.16.1.1</derby.version>
     <slf4j.version>2.0.20</slf4j.version>
     <!-- in the WAR -->
-    <flyway.version>12.11.0</flyway.version>
+    <flyway.version>13.13.0</flyway.version>
     <!-- in the WAR, and in the poms of src/library -->
     <caffeine.version>3.3.1</caffeine.version>
-    <uuid-generator.version>5.2.0</uuid-generator.version>
-    <metrics-api.version>5.1.1</metrics-api.version>
+    <uuid-generator.version>5.3.0</uuid-generator.version>
+    <metrics-api.version>5.1.2</metrics-api.version>
     <!-- tests -->
     <camel.version>4.22.3</camel.version>
-    <selenium.version>4.52.0</selenium.version>
+    <selenium.version>4.55.0</selenium.version>
 
     <!-- the files that are older than Error Prone and do not pass it, each by its package and name -->
     <error-prone.exempt>.*/java/org/(example/tickets/Ticket|justonce/ArchitectureTest|justonce/admin/RotateApiKey|justonce/admin/SenderTest|justonce/admin/api/RecordProblem|justonce/application/json/CommandConstraints|justonce/application/json/RequestDocument|justonce/application/schema/SchemaMigrationContract|justonce/configuration/SdkDocumentationTest|justonce/configuration/ServerConfigurationTest|justonce/console/RecentFigures|justonce/console/page/Chart|justonce/idempotency/AnsweredKeys|justonce/idempotency/ApiOutcome|justonce/idempotency/IdempotencyProblem|justonce/idempotency/IdempotencyRecord|justonce/idempotency/IdempotencyStoreTest|justonce/idempotency/ProtectedOperation|justonce/idempotency/RecentAnswersTest|justonce/idempotency/SettingsCheck|justonce/idempotency/StoredAnswer|justonce/idempotency/StoredHeadersTest|justonce/it/archive/FailuresResource|justonce/it/chaos/CampaignBooks|justonce/it/chaos/CampaignSchedule|justonce/it/chaos/LostNodesIT|justonce/it/chaos/OrderTraffic|justonce/it/chaos/Protection|justonce/it/chaos/PurgeWatch|justonce/it/compat/DocumentationIT|justonce/it/console/ConsoleIT|justonce/it/http/RequestBodiesIT|justonce/it/http/WaitingIT|justonce/it/messaging/BrokerConsole|justonce/it/messaging/MessagesIT|justonce/it/operations/Http2Wire|justonce/it/operations/LogLines|justonce/it/orders/ConcurrentOrdersIT|justonce/it/orders/OrdersIT|justonce/it/rig/Metrics|justonce/it/rig/Release|justonce/it/rig/TestBed|justonce/messaging/IdempotentReceiver|justonce/messaging/InboxTest|justonce/messaging/MessagingProblem|justonce/messaging/OutboxEvent|justonce/messaging/RelayTest|justonce/order/OrderTest|justonce/order/OrderProblem|justonce/platform/CallContext|justonce/platform/CallerTenant|justonce/platform/CommonProblem|justonce/platform/FailureAnswerTest|justonce/platform/FormRequest|justonce/platform/Log|justonce/platform/OpenApiProblems|justonce/platform/PeriodicWork|justonce/platform/PostgresErrorContext|justonce/platform/RequestHeadersFuzz|justonce/platform/SdkSchemaContract|justonce/platform/TraceContext|justonce/provider/ProviderProblem|justonce/provider/checkout/PaymentRequest|justonce/provider/generic/WebhookVerifier|justonce/provider/inbound/WebhookProblem|justonce/security/ApiKeyProblem|justonce/speed/ClaimCosts|justonce/speed/Client|justonce/speed/HttpAnswer|justonce/speed/PgBench|justonce/speed/Rounds|justonce/speed/ServerJvm|justonce/speed/Slice).java</error-prone.exempt>
@@ -61,6 +65,8 @@
 
     <!-- classes load faster without verification. The packaged server, liberty:run, WildFly and Payara are tested with it -->
     <test.unverified>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.unverified>
+    <!-- Java 25 would warn of Netty and the broker's native code. Java 17 does not know the last option -->
+    <test.native-access>--enable-native-access=ALL-UNNAMED -XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow</test.native-access>
     <!-- the first tier of tests; the profiles override these -->
     <unit.skip>false</unit.skip>
     <unit.groups/>
@@ -106,14 +112,14 @@
   <dependencyManagement>
     <dependencies>
       <!-- the broker's dependencies, in newer versions than it declares -->
-      <dependency><groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>4.1.141.Final</version><type>pom</type><scope>import</scope></dependency>
-      <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-bom</artifactId><version>1.17.1</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>4.1.142.Final</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-bom</artifactId><version>1.18.1</version><type>pom</type><scope>import</scope></dependency>
       <!-- the same version as slf4j-jdk14 -->
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version></dependency>
       <!-- Flyway's Jackson, in a newer version than it declares -->
-      <dependency><groupId>tools.jackson</groupId><artifactId>jackson-bom</artifactId><version>3.1.8</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>tools.jackson</groupId><artifactId>jackson-bom</artifactId><version>3.3.1</version><type>pom</type><scope>import</scope></dependency>
       <!-- SmallRye's Jackson, in a newer version than it declares -->
-      <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>2.21.9</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>2.23.1</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.apache.artemis</groupId><artifactId>artemis-bom</artifactId><version>${artemis.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>6.1.3</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.jboss.arquillian</groupId><artifactId>arquillian-bom</artifactId><version>1.10.2.Final</version><type>pom</type><scope>import</scope></dependency>
@@ -152,22 +158,23 @@
     <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-database-postgresql</artifactId><version>${flyway.version}</version><scope>runtime</scope></dependency>
     <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><version>${caffeine.version}</version></dependency>
     <dependency><groupId>com.fasterxml.uuid</groupId><artifactId>java-uuid-generator</artifactId><version>${uuid-generator.version}</version></dependency>
-    <dependency><groupId>org.dhatim</groupId><artifactId>fastexcel</artifactId><version>0.20.2</version></dependency>
+    <dependency><groupId>org.dhatim</groupId><artifactId>fastexcel</artifactId><version>0.20.4</version></dependency>
     <dependency><groupId>org.dhatim</groupId><artifactId>fastexcel-reader</artifactId><version>0.20.2</version></dependency>
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-csv</artifactId><version>1.14.1</version></dependency>
     <!-- the version that the two above need; Arquillian's Liberty adapter would bring an older one -->
-    <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId><version>2.20.0</version></dependency>
-    <!-- Stripe's API and signatures, with a newer Gson than it declares -->
+    <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId><version>2.22.0</version></dependency>
+    <!-- Stripe's API and signatures, with a newer Gson than it declares. The major version selects the version of Stripe's API -->
     <dependency><groupId>com.stripe</groupId><artifactId>stripe-java</artifactId><version>33.3.0</version></dependency>
-    <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>2.13.2</version><scope>runtime</scope></dependency>
+    <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>2.15.0</version><scope>runtime</scope></dependency>
     <dependency><groupId>com.github.albfernandez</groupId><artifactId>juniversalchardet</artifactId><version>2.5.2</version></dependency>
-    <!-- for the gateway. Java's own HTTP client sends requests on connections that an HTTP/1.0 service has closed -->
-    <dependency><groupId>org.apache.httpcomponents.client5</groupId><artifactId>httpclient5</artifactId><version>5.6.5</version></dependency>
-    <dependency><groupId>org.apache.james</groupId><artifactId>apache-mime4j-core</artifactId><version>0.8.15</version></dependency>
+    <!-- for the gateway. Java's own HTTP client sends requests on connections that an HTTP/1.0 service has closed.
+         Version 5.7 would add a User-Agent to forwarded requests, and follow the JVM's proxy settings -->
+    <dependency><groupId>org.apache.httpcomponents.client5</groupId><artifactId>httpclient5</artifactId><version>5.6.6</version></dependency>
+    <dependency><groupId>org.apache.james</groupId><artifactId>apache-mime4j-core</artifactId><version>0.8.16</version></dependency>
     <dependency><groupId>redis.clients</groupId><artifactId>jedis</artifactId><version>8.0.2</version></dependency>
     <!-- single sign-on, and the encryption of stored secrets -->
-    <dependency><groupId>com.nimbusds</groupId><artifactId>oauth2-oidc-sdk</artifactId><version>11.39</version></dependency>
-    <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId><version>10.10</version></dependency>
+    <dependency><groupId>com.nimbusds</groupId><artifactId>oauth2-oidc-sdk</artifactId><version>11.39.1</version></dependency>
+    <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId><version>10.11.1</version></dependency>
 
     <!-- In the WAR, for /metrics and /openapi on servers other than Open Liberty -->
     <dependency><groupId>org.eclipse.microprofile.metrics</groupId><artifactId>microprofile-metrics-api</artifactId><version>${metrics-api.version}</version>
@@ -179,19 +186,19 @@
       </exclusions></dependency>
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId>
       <exclusions><exclusion><groupId>io.micrometer</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
-    <dependency><groupId>org.eclipse.microprofile.openapi</groupId><artifactId>microprofile-openapi-api</artifactId><version>4.1</version>
+    <dependency><groupId>org.eclipse.microprofile.openapi</groupId><artifactId>microprofile-openapi-api</artifactId><version>4.1.1</version>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
-    <dependency><groupId>io.smallrye</groupId><artifactId>smallrye-open-api-core</artifactId><version>4.2.4</version>
+    <dependency><groupId>io.smallrye</groupId><artifactId>smallrye-open-api-core</artifactId><version>4.3.5</version>
       <exclusions><exclusion><groupId>org.eclipse.microprofile.config</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId><version>2.7</version><scope>runtime</scope></dependency>
 
     <!-- Tests -->
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>3.27.7</version><scope>test</scope></dependency>
-    <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>4.3.0</version><scope>test</scope></dependency>
+    <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>4.4.1</version><scope>test</scope></dependency>
     <!-- broker clients, their protocols, and a schema validator. The broker's own dependencies are excluded here,
          because otherwise they would not be copied to the server -->
-    <dependency><groupId>org.springframework</groupId><artifactId>spring-jms</artifactId><version>7.0.11</version><scope>test</scope>
+    <dependency><groupId>org.springframework</groupId><artifactId>spring-jms</artifactId><version>7.1.1</version><scope>test</scope>
       <exclusions>
         <exclusion><groupId>io.micrometer</groupId><artifactId>*</artifactId></exclusion>
         <exclusion><groupId>commons-logging</groupId><artifactId>*</artifactId></exclusion>
@@ -202,9 +209,9 @@
     <dependency><groupId>org.apache.camel</groupId><artifactId>camel-core-engine</artifactId><version>${camel.version}</version><scope>test</scope></dependency>
     <dependency><groupId>org.apache.camel</groupId><artifactId>camel-core-languages</artifactId><version>${camel.version}</version><scope>test</scope></dependency>
     <dependency><groupId>org.apache.camel</groupId><artifactId>camel-direct</artifactId><version>${camel.version}</version><scope>test</scope></dependency>
-    <dependency><groupId>com.ibm.mq</groupId><artifactId>com.ibm.mq.jakarta.client</artifactId><version>9.4.5.1</version><scope>test</scope>
+    <dependency><groupId>com.ibm.mq</groupId><artifactId>com.ibm.mq.jakarta.client</artifactId><version>10.0.1.0</version><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
-    <dependency><groupId>org.apache.qpid</groupId><artifactId>protonj2-client</artifactId><version>1.1.0</version><scope>test</scope>
+    <dependency><groupId>org.apache.qpid</groupId><artifactId>protonj2-client</artifactId><version>1.5.0</version><scope>test</scope>
       <exclusions><exclusion><groupId>io.netty</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-stomp</artifactId><version>4.5.36</version><scope>test</scope>
       <exclusions><exclusion><groupId>io.netty</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
@@ -216,7 +223,7 @@
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>org.apache.qpid</groupId><artifactId>proton-j</artifactId><version>0.35.0</version><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
-    <dependency><groupId>org.apache.artemis</groupId><artifactId>artemis-stomp-protocol</artifactId><scope>test</scope>
+    <dependency><groupId>org.apache.artemis</groupId><artifactId>artemis-stomp-protocol</artifactId><version>2.57.0</version><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>2.0.8</version><scope>test</scope>
       <exclusions>
@@ -224,11 +231,11 @@
         <exclusion><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>*</artifactId></exclusion>
       </exclusions></dependency>
     <!-- runs services in transactions without a server -->
-    <dependency><groupId>net.bytebuddy</groupId><artifactId>byte-buddy</artifactId><version>1.18.3</version><scope>test</scope></dependency>
+    <dependency><groupId>net.bytebuddy</groupId><artifactId>byte-buddy</artifactId><version>1.18.18</version><scope>test</scope></dependency>
     <!-- coverage-guided fuzzing -->
-    <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer-junit</artifactId><version>0.26.0</version><scope>test</scope></dependency>
+    <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer-junit</artifactId><version>0.30.0</version><scope>test</scope></dependency>
     <!-- checks binary compatibility with releases; without its XML reports, and with Selenium's newer Guava -->
-    <dependency><groupId>com.github.siom79.japicmp</groupId><artifactId>japicmp</artifactId><version>0.27.0</version><scope>test</scope>
+    <dependency><groupId>com.github.siom79.japicmp</groupId><artifactId>japicmp</artifactId><version>1.1.0</version><scope>test</scope>
       <exclusions>
         <exclusion><groupId>com.google.guava</groupId><artifactId>*</artifactId></exclusion>
         <exclusion><groupId>jakarta.xml.bind</groupId><artifactId>*</artifactId></exclusion>
@@ -246,12 +253,12 @@
     <!-- browser and accessibility tests of the console -->
     <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><version>${selenium.version}</version><scope>test</scope></dependency>
     <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-support</artifactId><version>${selenium.version}</version><scope>test</scope></dependency>
-    <dependency><groupId>com.deque.html.axe-core</groupId><artifactId>selenium</artifactId><version>4.11.1</version><scope>test</scope>
+    <dependency><groupId>com.deque.html.axe-core</groupId><artifactId>selenium</artifactId><version>4.14.1</version><scope>test</scope>
       <exclusions><exclusion><groupId>org.seleniumhq.selenium</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <!-- the library's other databases -->
-    <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>2.4.240</version><scope>test</scope></dependency>
-    <dependency><groupId>org.mariadb.jdbc</groupId><artifactId>mariadb-java-client</artifactId><version>3.5.11</version><scope>test</scope></dependency>
-    <dependency><groupId>com.mysql</groupId><artifactId>mysql-connector-j</artifactId><version>9.7.0</version><scope>test</scope></dependency>
+    <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>2.6.260</version><scope>test</scope></dependency>
+    <dependency><groupId>org.mariadb.jdbc</groupId><artifactId>mariadb-java-client</artifactId><version>4.0.0</version><scope>test</scope></dependency>
+    <dependency><groupId>com.mysql</groupId><artifactId>mysql-connector-j</artifactId><version>26.10.0</version><scope>test</scope></dependency>
   </dependencies>
 
   <build>
@@ -275,19 +282,19 @@
       <plugin><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
       <plugin><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
       <plugin><artifactId>maven-site-plugin</artifactId><version>3.22.0</version></plugin>
-      <plugin><artifactId>maven-wrapper-plugin</artifactId><version>3.3.2</version></plugin>
+      <plugin><artifactId>maven-wrapper-plugin</artifactId><version>3.3.4</version></plugin>
 
       <!-- Check and compile -->
       <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.7.0</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <goals><goal>enforce</goal></goals>
             <configuration>
               <rules>
-                <requireMavenVersion><version>[3.8.7,4)</version></requireMavenVersion>
-                <requireJavaVersion><version>[17,)</version></requireJavaVersion>
+                <requireMavenVersion><version>[3.10,4)</version></requireMavenVersion>
+                <requireJavaVersion><version>[${oldest-jdk},)</version></requireJavaVersion>
                 <requirePluginVersions/>
                 <banDuplicatePomDependencyVersions/>
                 <bannedDependencies>
@@ -306,7 +313,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.9.1</version>
         <executions>
           <execution>
             <goals><goal>add-source</goal></goals>
@@ -358,11 +365,12 @@
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.11.0</version>
+        <version>3.12.0</version>
         <configuration>
           <java>
             <includes><include>src/*/java/**/*.java</include></includes>
-            <googleJavaFormat><version>1.28.0</version></googleJavaFormat>
+            <!-- version 2 lays out lambdas differently, in half of the files -->
+            <googleJavaFormat><version>1.36.1</version></googleJavaFormat>
           </java>
         </configuration>
       </plugin>
@@ -405,7 +413,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>properties-maven-plugin</artifactId>
-        <version>1.3.1</version>
+        <version>1.5.0</version>
         <executions>
           <execution>
             <id>quiet-liberty</id>
@@ -503,7 +511,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-antrun-plugin</artifactId>
-        <version>3.1.0</version>
+        <version>3.2.0</version>
         <executions>
           <execution>
             <id>parts</id>
@@ -553,7 +561,7 @@
       <!-- Test: unit tests, downloads for the integration tests, integration tests -->
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <configuration>
           <skip>${unit.skip}</skip>
           <groups>${unit.groups}</groups>
@@ -563,7 +571,7 @@
           <statelessTestsetInfoReporter><disable>true</disable></statelessTestsetInfoReporter>
           <forkCount>${unit.forks}</forkCount>
           <!-- Derby compiles each statement to a class, and would keep only 100 -->
-          <argLine>${test.unverified} -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=160m -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Duser.timezone=UTC -Dderby.language.statementCacheSize=3000</argLine>
+          <argLine>${test.unverified} ${test.native-access} -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=160m -XX:+UseSerialGC -XX:+UseTransparentHugePages -Duser.timezone=UTC -Dderby.language.statementCacheSize=3000</argLine>
           <!-- what the tests log is beside their reports -->
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <systemPropertyVariables>
@@ -576,7 +584,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
-        <version>3.7.0</version>
+        <version>3.11.0</version>
         <executions>
           <!-- a stand-alone broker as operators install it, without its web console, and the TypeScript compiler -->
           <execution>
@@ -645,7 +653,7 @@
             <phase>${test-tools.phase}</phase>
             <goals><goal>copy</goal></goals>
             <configuration>
-              <artifact>org.openapitools:openapi-generator-cli:7.27.0</artifact>
+              <artifact>org.openapitools:openapi-generator-cli:7.29.0</artifact>
               <outputDirectory>${project.build.directory}/openapi-generator</outputDirectory>
               <stripVersion>true</stripVersion>
             </configuration>
@@ -654,9 +662,9 @@
       </plugin>
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <configuration>
-          <argLine>${it.jit} -Duser.timezone=UTC</argLine>
+          <argLine>${it.jit} ${test.native-access} -Duser.timezone=UTC</argLine>
           <includes><include>${it.include}</include></includes>
           <failIfNoTests>true</failIfNoTests>
           <groups>${it.groups}</groups>
@@ -779,6 +787,7 @@
     <!-- test-compile -Plint: format and Error Prone. It has a folder of its own, so that it also checks what other builds have compiled -->
     <profile>
       <id>lint</id>
+      <properties><oldest-jdk>25</oldest-jdk></properties>
       <build>
         <directory>${project.basedir}/target/lint</directory>
         <plugins>
@@ -796,14 +805,14 @@
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
               <annotationProcessorPaths>
-                <!-- the newest that runs on Java 17 -->
-                <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>2.42.0</version></path>
+                <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>2.54.0</version></path>
               </annotationProcessorPaths>
               <compilerArgs combine.children="append">
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
-                <!-- resources are looked up by JNDI here, and what the container injects is set by tests -->
-                <arg>-Xplugin:ErrorProne -Xep:BanJNDI:OFF -Xep:UnnecessaryAssignment:OFF -XepExcludedPaths:${error-prone.exempt}</arg>
+                <!-- resources are looked up by JNDI here, what the container injects is set by tests,
+                     and long SQL and HTML templates are named constants -->
+                <arg>-Xplugin:ErrorProne -Xep:BanJNDI:OFF -Xep:InlineFormatString:OFF -Xep:UnnecessaryAssignment:OFF -XepExcludedPaths:${error-prone.exempt}</arg>
               </compilerArgs>
             </configuration>
           </plugin>
@@ -829,7 +838,7 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
-            <version>3.6.4</version>
+            <version>3.8.1</version>
             <!-- that scope has the JMS client and an implementation of JSON -->
             <configuration><mainClass>org.justonce.demo.Demo</mainClass><classpathScope>test</classpathScope></configuration>
           </plugin>
@@ -855,7 +864,7 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
-            <version>3.6.4</version>
+            <version>3.8.1</version>
             <configuration><mainClass>org.justonce.demo.Sandbox</mainClass><classpathScope>test</classpathScope></configuration>
           </plugin>
         </plugins>
@@ -880,7 +889,7 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
-            <version>3.6.4</version>
+            <version>3.8.1</version>
             <configuration><mainClass>org.justonce.demo.Sample</mainClass><classpathScope>test</classpathScope></configuration>
           </plugin>
         </plugins>

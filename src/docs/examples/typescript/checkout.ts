@@ -1,4 +1,4 @@
-// node checkout.js http://127.0.0.1:9080 demo-key-a demo espresso-beans-1kg ada@example.com
+// node checkout.ts http://127.0.0.1:9080 demo-key-a demo espresso-beans-1kg ada@example.com
 import { randomUUID } from "node:crypto";
 import createClient from "openapi-fetch";
 import type { paths } from "./justonce.js";

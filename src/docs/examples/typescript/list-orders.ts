@@ -1,4 +1,4 @@
-// node list-orders.js http://127.0.0.1:9080 demo-key-a ada@example.com
+// node list-orders.ts http://127.0.0.1:9080 demo-key-a ada@example.com
 import createClient from "openapi-fetch";
 import type { paths } from "./justonce.js";
 

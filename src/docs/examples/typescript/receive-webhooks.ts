@@ -1,4 +1,4 @@
-// WEBHOOK_SECRET=whsec_… node receive-webhooks.js 8001
+// WEBHOOK_SECRET=whsec_… node receive-webhooks.ts 8001
 import { createServer, type IncomingMessage } from "node:http";
 import { text } from "node:stream/consumers";
 import { Webhook } from "standardwebhooks";

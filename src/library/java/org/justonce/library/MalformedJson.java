@@ -41,7 +41,7 @@ public class MalformedJson implements ReaderInterceptor {
   }
 
   private static boolean isParseFailure(Throwable thrown) {
-    for (Throwable t = thrown; t != null && t != t.getCause(); t = t.getCause()) {
+    for (Throwable t = thrown; t != null && !t.equals(t.getCause()); t = t.getCause()) {
       if (t instanceof ProblemException) {
         return false;
       }

@@ -208,7 +208,7 @@ class RoutedOperation {
         && (e.getResponse().getStatus() < 500 || e.getResponse().hasEntity())) {
       return false;
     }
-    for (Throwable t = thrown; t != null && t != t.getCause(); t = t.getCause()) {
+    for (Throwable t = thrown; t != null && !t.equals(t.getCause()); t = t.getCause()) {
       if (t instanceof ProblemException) {
         return true;
       }

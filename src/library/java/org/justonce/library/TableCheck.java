@@ -85,7 +85,7 @@ final class TableCheck {
                 List.of("ALTER TABLE " + name + " ADD UNIQUE " + columns)));
       }
     }
-    return defects;
+    return List.copyOf(defects);
   }
 
   /**

@@ -67,7 +67,7 @@ final class ArtemisPair {
   List<ArtemisPair> withAdapterOf(ConnectionFactory other) throws ReflectiveOperationException {
     return of(other)
         // Compare by identity, because adapters with the same properties are equal.
-        .filter(otherPair -> otherPair.adapter != adapter)
+        .filter(otherPair -> !Objects.equals(otherPair.adapter, adapter))
         .filter(
             otherPair ->
                 otherPair.parametersByAddress.keySet().equals(parametersByAddress.keySet()))

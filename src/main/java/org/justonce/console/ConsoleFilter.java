@@ -196,7 +196,7 @@ public class ConsoleFilter extends HttpFilter {
 
   /** What is not percent-encoded makes a container fail when it is asked for a parameter. */
   private static boolean isOfABrokenForm(Exception e) {
-    for (Throwable t = e; t != null && t != t.getCause(); t = t.getCause()) {
+    for (Throwable t = e; t != null && !t.equals(t.getCause()); t = t.getCause()) {
       if (t instanceof IllegalArgumentException
           && Arrays.stream(t.getStackTrace())
               .anyMatch(frame -> frame.getMethodName().startsWith("getParameter"))) {
@@ -211,7 +211,7 @@ public class ConsoleFilter extends HttpFilter {
    * its scripts have not completed.
    */
   private static boolean isOfAnEndedView(Exception e) {
-    for (Throwable t = e; t != null && t != t.getCause(); t = t.getCause()) {
+    for (Throwable t = e; t != null && !t.equals(t.getCause()); t = t.getCause()) {
       if (t instanceof ViewExpiredException || t instanceof CspException) {
         return true;
       }

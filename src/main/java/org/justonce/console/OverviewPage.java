@@ -77,7 +77,7 @@ public class OverviewPage {
 
   private List<Statement> readStatements() {
     return journal.byValueDate(period).stream()
-        .sorted(Comparator.comparing(each -> -each.days().size()))
+        .sorted(Comparator.comparingInt(each -> -each.days().size()))
         .toList();
   }
 

@@ -213,6 +213,7 @@ final class HeldResponse extends HttpServletResponseWrapper {
   }
 
   @Override
+  @SuppressWarnings("JdkObsolete") // the Servlet API demands an UnsupportedEncodingException
   public PrintWriter getWriter() throws IOException {
     if (writer == null && holding) {
       setCharacterEncoding(getCharacterEncoding());

@@ -40,7 +40,7 @@ public class ProtectedOperationDescription implements OpenApiContribution {
   @Override
   public List<? extends ProblemType> problems(PathItem.HttpMethod method, String path) {
     if (find(method, path).isEmpty()) {
-      return List.of();
+      return new ArrayList<>();
     }
     List<ProblemType> problems = new ArrayList<>(List.of(IdempotencyProblem.values()));
     if (tombstones.lifetime().isEmpty()) {

@@ -43,7 +43,7 @@ final class AmountParser {
     if (PLAIN.matcher(number).matches()) {
       possibleValues.add(new BigDecimal(number.replace(',', '.')));
     }
-    return possibleValues;
+    return List.copyOf(possibleValues);
   }
 
   private static boolean isAbsentOrCurrency(String code) {

@@ -61,7 +61,7 @@ record DeliveryFailureReporter(MessageFailures failures, Outcomes outcomes) {
 
   private static Throwable innermostCause(Throwable failure) {
     Throwable innermost = failure;
-    while (innermost.getCause() != null && innermost.getCause() != innermost) {
+    while (innermost.getCause() != null && !innermost.equals(innermost.getCause())) {
       innermost = innermost.getCause();
     }
     return innermost;

@@ -90,7 +90,7 @@ public class EffectCheck {
 
   /** Whether the transaction manager reports a commit whose outcome it does not know. */
   static boolean isCommitOutcomeUnknown(Throwable thrown) {
-    for (Throwable t = thrown; t != null && t != t.getCause(); t = t.getCause()) {
+    for (Throwable t = thrown; t != null && !t.equals(t.getCause()); t = t.getCause()) {
       if (t instanceof HeuristicMixedException
           || t instanceof HeuristicRollbackException
           || t instanceof SystemException

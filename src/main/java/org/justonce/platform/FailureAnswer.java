@@ -34,7 +34,7 @@ public final class FailureAnswer {
 
   /** Returns the response for the exception that the request's operation has thrown. */
   public Response to(Throwable thrown) {
-    for (Throwable t = thrown; t != null && t != t.getCause(); t = t.getCause()) {
+    for (Throwable t = thrown; t != null && !t.equals(t.getCause()); t = t.getCause()) {
       if (t instanceof ProblemException e) {
         return e.problem().toResponse();
       }
@@ -90,7 +90,7 @@ public final class FailureAnswer {
   /** Whether the transaction timed out: it was rolled back although no statement failed. */
   static boolean isTransactionTimeout(Throwable thrown) {
     boolean rolledBack = false;
-    for (Throwable t = thrown; t != null && t != t.getCause(); t = t.getCause()) {
+    for (Throwable t = thrown; t != null && !t.equals(t.getCause()); t = t.getCause()) {
       if (t instanceof SQLException) {
         return false;
       }

@@ -2,6 +2,7 @@ package org.justonce.platform;
 
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -40,7 +41,7 @@ public class KeyHeader {
         return fields;
       }
     }
-    return List.of();
+    return new ArrayList<>();
   }
 
   /** Whether a request with this method changes nothing, so that a key means nothing to it. */

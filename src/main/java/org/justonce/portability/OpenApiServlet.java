@@ -26,7 +26,7 @@ public class OpenApiServlet extends HttpServlet {
 
   @Override
   public void init() {
-    if (OASFactoryResolver.class.getClassLoader() == OpenApiServlet.class.getClassLoader()) {
+    if (OpenApiServlet.class.getClassLoader().equals(OASFactoryResolver.class.getClassLoader())) {
       // The service loader would find Payara's resolver, which does not fit the API in the WAR.
       OASFactoryResolver.setInstance(new OASFactoryResolverImpl());
     }

@@ -282,7 +282,7 @@ public final class PaymentEventReader {
   /** A provider also tells of money that has nothing to do with us. */
   private static boolean isWithoutOrder(JsonObject event) {
     return event.get(DATA) instanceof JsonObject data
-        && data.getOrDefault("orderId", JsonValue.NULL) == JsonValue.NULL;
+        && data.getOrDefault("orderId", JsonValue.NULL).equals(JsonValue.NULL);
   }
 
   private static String claimedOrderId(JsonObject event) {

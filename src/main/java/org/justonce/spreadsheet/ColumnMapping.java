@@ -218,7 +218,7 @@ final class ColumnMapping {
   /** The problems that prevent reading the table with this header. */
   List<TableProblem> problems() {
     if (isHeader()) {
-      return problems;
+      return List.copyOf(problems);
     }
     String key = missingColumns.get(0).key();
     return List.of(

@@ -57,6 +57,7 @@ class DemoIT {
     PrintStream outputThatPlacesAnOrder =
         new PrintStream(output, true, UTF_8) {
           @Override
+          @SuppressWarnings("AnnotateFormatMethod") // overrides the JDK's method
           public PrintStream printf(String format, Object... values) {
             if (List.of(values).contains("order by JMS, resent")) {
               assertThat(deployment.globex().order(Product.KETTLE.sku, 1).send().status())

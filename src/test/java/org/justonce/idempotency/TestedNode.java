@@ -151,7 +151,7 @@ final class TestedNode {
     beans.put(
         RecentAnswers.class,
         new RecentAnswers(1 << 20, cacheClockNanos::get) {
-          /** Ignores the real time that has passed, so that a slow commit is cached too. */
+          // Ignores the real time that has passed, so that a slow commit is cached too.
           @Override
           void remember(
               RecordId key,

@@ -243,7 +243,8 @@ class MarkPaidIT {
   }
 
   private static boolean isRefused(PaymentResult result, ProblemType reason) {
-    return result instanceof PaymentResult.Refused refused && refused.refusal().problem() == reason;
+    return result instanceof PaymentResult.Refused refused
+        && refused.refusal().problem().equals(reason);
   }
 
   private PaymentResult pay(PaymentFact fact) {

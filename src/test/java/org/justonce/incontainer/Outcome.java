@@ -18,6 +18,6 @@ final class Outcome {
 
   static boolean isRefused(ResolutionResult result, ProblemType reason) {
     return result instanceof ResolutionResult.Refused refused
-        && refused.refusal().problem() == reason;
+        && refused.refusal().problem().equals(reason);
   }
 }

@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterEach;
@@ -65,7 +64,7 @@ class StockIT {
     assertThat(results).filteredOn(StockIT::isOutOfStock).hasSize(6);
     assertThat(bench.available(sku)).isZero();
 
-    List<String> twice = Stream.concat(placed.stream(), placed.stream()).toList();
+    List<String> twice = Collections.nCopies(2, placed).stream().flatMap(List::stream).toList();
     List<ChangeResult> cancelled =
         crowd.race(
             twice.size(),

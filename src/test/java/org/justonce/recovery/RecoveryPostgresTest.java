@@ -13,6 +13,10 @@ import org.justonce.platform.OnPostgres;
 class RecoveryPostgresTest extends RecoveryContract {
   @Test
   void tablesThatAreCreatedAnewAsFromADumpAreARestore() throws Exception {
+    assertThatTablesFromADumpAreARestore();
+  }
+
+  private void assertThatTablesFromADumpAreARestore() throws Exception {
     newDetector().check(true);
     database.execute(
         """
@@ -28,7 +32,7 @@ class RecoveryPostgresTest extends RecoveryContract {
     try {
       assertThat(newDetector().check(true)).isZero();
       assertThat(database.number("SELECT timeline FROM heartbeat")).isZero();
-      tablesThatAreCreatedAnewAsFromADumpAreARestore();
+      assertThatTablesFromADumpAreARestore();
     } finally {
       database.execute("ALTER FUNCTION hidden RENAME TO pg_current_wal_lsn");
     }

@@ -177,7 +177,10 @@ class CsvReadingTest {
 
   @Test
   void theUserCanChooseTheEncoding() throws IOException {
-    Path file = Files.write(folder.resolve("a"), "sku,price\nłańcuch,1\n".getBytes("windows-1250"));
+    Path file =
+        Files.write(
+            folder.resolve("a"),
+            "sku,price\nłańcuch,1\n".getBytes(Charset.forName("windows-1250")));
     ReadResult result = new ReadResult();
     TableReader.read(
         file,

@@ -8,6 +8,7 @@ import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.RandomAccessFile;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -125,7 +126,7 @@ class LimitsIT {
 
   @ParameterizedTest
   @CsvSource({"UTF-8,13", "UTF-16,10"})
-  void rowsAreCountedWithAnyEncodingAndLineEnd(String encoding, int lineEnd) throws IOException {
+  void rowsAreCountedWithAnyEncodingAndLineEnd(Charset encoding, int lineEnd) throws IOException {
     String text = "sku,price" + ((char) lineEnd + "A,1").repeat(Limits.MAX_ROWS + 1);
     assertRejectedBeforeAnyRow(Files.write(folder.resolve("more"), text.getBytes(encoding)));
   }

@@ -38,6 +38,7 @@ final class TimedRequest extends HttpServletRequestWrapper {
   }
 
   @Override
+  @SuppressWarnings("JdkObsolete") // the Servlet API demands an UnsupportedEncodingException
   public BufferedReader getReader() throws IOException {
     if (reader == null) {
       String charset = Objects.requireNonNullElse(getCharacterEncoding(), "ISO-8859-1");

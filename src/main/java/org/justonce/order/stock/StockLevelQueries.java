@@ -162,7 +162,7 @@ public class StockLevelQueries implements StockLevels {
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   public Map<String, Long> computeMissingOpeningStock() {
     if (database.read(ANY_WITHOUT_OPENING_STOCK).isEmpty()) {
-      return Map.of();
+      return new HashMap<>();
     }
     Map<String, Long> openings = new HashMap<>();
     for (Object[] row : rows(entityManager.createNativeQuery(MISSING_OPENING_STOCK))) {

@@ -151,7 +151,7 @@ abstract class ConsoleSearchContract {
             fixtures.reportPayment(reference, id, 1 + (oldestFirst.indexOf(reference) % 3)));
     List<String> smallestFirst =
         oldestFirst.stream()
-            .sorted(Comparator.comparing(one -> oldestFirst.indexOf(one) % 3))
+            .sorted(Comparator.comparingInt(one -> oldestFirst.indexOf(one) % 3))
             .toList();
 
     assertThat(readAllPages("OLDEST")).isEqualTo(oldestFirst);

@@ -79,10 +79,10 @@ class TypeScriptExamplesIT {
     shop.api.newOrder();
 
     String[] printed =
-        run("node", "checkout.js", url, apiKey, "test-pay", sku, "ada@example.com").split(" ", -1);
+        run("node", "checkout.ts", url, apiKey, "test-pay", sku, "ada@example.com").split(" ", -1);
 
     assertThat(printed[1]).startsWith("http");
-    assertThat(run("node", "list-orders.js", url, apiKey, "ada@example.com"))
+    assertThat(run("node", "list-orders.ts", url, apiKey, "ada@example.com"))
         .hasLineCount(1)
         .startsWith(printed[0])
         .endsWith("INVENTORY_RESERVED 200 EUR 2 x " + sku);
@@ -97,7 +97,7 @@ class TypeScriptExamplesIT {
     String secret = endpoint.getString("secret");
     Path output = folder.resolve("printed");
     ProcessBuilder builder =
-        new ProcessBuilder("node", "receive-webhooks.js", String.valueOf(port))
+        new ProcessBuilder("node", "receive-webhooks.ts", String.valueOf(port))
             .directory(folder.toFile())
             .redirectErrorStream(true)
             .redirectOutput(output.toFile());

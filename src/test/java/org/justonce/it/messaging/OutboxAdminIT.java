@@ -237,7 +237,10 @@ class OutboxAdminIT {
     }
     String path = EVENTS + "?state=PARKED&type=test&limit=2&order=" + order + "&stream=" + stream;
     assertThat(Pages.collect(operator, path, "id"))
-        .isEqualTo(ids.stream().sorted((one, other) -> -direction * one.compareTo(other)).toList());
+        .isEqualTo(
+            ids.stream()
+                .sorted((one, other) -> direction > 0 ? other.compareTo(one) : one.compareTo(other))
+                .toList());
   }
 
   @ParameterizedTest

@@ -214,7 +214,7 @@ abstract class ReconciliationReportContract {
       while (next != null) {
         Answer page = operator.get(next).send();
         for (JsonObject item : page.items()) {
-          if (item.get("countsAs") != JsonValue.NULL) {
+          if (!JsonValue.NULL.equals(item.get("countsAs"))) {
             addToSums(
                 sums, item.getString("countsAs"), item.getJsonNumber("amountMinor").longValue());
           }

@@ -21,7 +21,7 @@ final class Installation {
   }
 
   /** Returns the server's folder, after running the setup script if its inputs have changed. */
-  synchronized Path home() throws IOException {
+  synchronized Path home(Path jdk) throws IOException {
     Path home = BuildOutput.distribution(name);
     Path marker = home.resolve("set-up");
     String fingerprint = fingerprint();
@@ -29,6 +29,7 @@ final class Installation {
       Files.deleteIfExists(marker);
       ServerFolder.delete(home.resolve(pathCreatedByScript));
       run(
+          jdk,
           "sh",
           BuildOutput.serverSetupFolder().resolve(name + "/setup.sh").toString(),
           home.toString(),
@@ -52,10 +53,12 @@ final class Installation {
     return Sha256.hex(inputs.toString());
   }
 
-  /** Runs a command, asserts that it succeeds, and returns its output. */
-  static String run(String... command) throws IOException {
+  /** Runs a command with that JDK, asserts that it succeeds, and returns its output. */
+  static String run(Path jdk, String... command) throws IOException {
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-    builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+    builder.environment().put("JAVA_HOME", jdk.toString());
+    // Payara's asadmin reads this variable instead.
+    builder.environment().put("AS_JAVA", jdk.toString());
     builder.environment().put("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1");
     Process program = builder.start();
     program.getOutputStream().close();

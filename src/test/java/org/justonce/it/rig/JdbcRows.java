@@ -5,6 +5,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import javax.sql.DataSource;
 
@@ -27,7 +28,7 @@ public record JdbcRows(DataSource dataSource) implements Rows {
           column.add(rows.getString(1));
         }
       }
-      return column;
+      return Collections.unmodifiableList(column);
     } catch (SQLException e) {
       throw new IllegalStateException(sql, e);
     }

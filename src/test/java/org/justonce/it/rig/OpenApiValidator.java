@@ -57,7 +57,9 @@ public final class OpenApiValidator {
         paths.keySet().stream()
             .filter(
                 path -> request.uri().getRawPath().matches(path.replaceAll("\\{\\w+}", "[^/]+")))
-            .min(Comparator.comparing(path -> path.chars().filter(letter -> letter == '{').count()))
+            .min(
+                Comparator.comparingLong(
+                    path -> path.chars().filter(letter -> letter == '{').count()))
             .orElseThrow(() -> new AssertionError("the document has no path for " + request));
     return paths.getJsonObject(template).getJsonObject(request.method().toLowerCase(Locale.ROOT));
   }

@@ -16,7 +16,8 @@ final class PayaraHome implements ServerHome {
   private final List<String> command = new ArrayList<>();
 
   PayaraHome(ServerSetup setup) throws IOException {
-    Path home = INSTALLATION.home();
+    Path jdk = Jdks.between(17, 21);
+    Path home = INSTALLATION.home(jdk);
     root = ServerFolder.ofTests().resolve(setup.name());
     Path domain = root.resolve("justonce");
     ServerFolder.delete(root);
@@ -34,6 +35,7 @@ final class PayaraHome implements ServerHome {
 
     // Take the java command from a dry run, since killing asadmin would leave the server running.
     Installation.run(
+            jdk,
             "bash",
             home.resolve("bin/asadmin").toString(),
             "start-domain",

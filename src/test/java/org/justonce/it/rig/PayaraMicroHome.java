@@ -7,8 +7,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.postgresql.Driver;
@@ -21,9 +19,6 @@ import org.slf4j.jul.JULServiceProvider;
  * %servers%} for the resource adapter's folder, and {@code %war%} for the application.
  */
 public final class PayaraMicroHome implements ServerHome {
-
-  private static final String JDK_PROPERTY = "justonce.test.jdk21";
-  private static final Pattern VERSION = Pattern.compile("JAVA_VERSION=\"(\\d+)");
 
   private final Path root;
   private final List<String> command = new ArrayList<>();
@@ -45,7 +40,7 @@ public final class PayaraMicroHome implements ServerHome {
     }
     String onLoopback =
         "set configs.config.server-config.network-config.network-listeners.network-listener.http-listener.address=127.0.0.1";
-    command.add(jdk().resolve("bin/java").toString());
+    command.add(Jdks.between(21, 25).resolve("bin/java").toString());
     command.addAll(setup.jvmOptions());
     command.addAll(
         List.of(
@@ -71,25 +66,6 @@ public final class PayaraMicroHome implements ServerHome {
     return Stream.of(Driver.class, LoggerFactory.class, JULServiceProvider.class)
         .map(type -> TicketsArchive.jarOf(type).toString())
         .collect(Collectors.joining(File.pathSeparator));
-  }
-
-  /** The JDK named by the system property, or else the running JDK or a sibling with Java 21+. */
-  private static Path jdk() throws IOException {
-    if (System.getProperty(JDK_PROPERTY) != null) {
-      return Path.of(System.getProperty(JDK_PROPERTY));
-    }
-    Path runningJdk = Path.of(System.getProperty("java.home"));
-    try (Stream<Path> siblings = Files.list(runningJdk.getParent())) {
-      for (Path home : Stream.concat(Stream.of(runningJdk), siblings.sorted()).toList()) {
-        Path release = home.resolve("release");
-        Matcher version = VERSION.matcher(Files.exists(release) ? Files.readString(release) : "");
-        if (version.find() && Integer.parseInt(version.group(1)) >= 21) {
-          return home;
-        }
-      }
-    }
-    throw new IllegalStateException(
-        "Payara Micro needs Java 21 or later: name it by -D" + JDK_PROPERTY);
   }
 
   @Override

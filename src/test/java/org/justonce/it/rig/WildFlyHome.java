@@ -19,7 +19,7 @@ public final class WildFlyHome implements ServerHome {
   private final List<String> command = new ArrayList<>();
 
   WildFlyHome(ServerSetup setup) throws IOException {
-    this(setup, INSTALLATION.home(), "justonce.xml");
+    this(setup, INSTALLATION.home(Jdks.running()), "justonce.xml");
   }
 
   /** Uses WildFly's default configuration, and deploys the application's configuration files. */
