@@ -116,8 +116,6 @@
       <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-bom</artifactId><version>1.18.1</version><type>pom</type><scope>import</scope></dependency>
       <!-- the same version as slf4j-jdk14 -->
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version></dependency>
-      <!-- Flyway's Jackson, in a newer version than it declares -->
-      <dependency><groupId>tools.jackson</groupId><artifactId>jackson-bom</artifactId><version>3.3.1</version><type>pom</type><scope>import</scope></dependency>
       <!-- SmallRye's Jackson, in a newer version than it declares -->
       <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>2.23.1</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.apache.artemis</groupId><artifactId>artemis-bom</artifactId><version>${artemis.version}</version><type>pom</type><scope>import</scope></dependency>
@@ -155,7 +153,7 @@
     <dependency><groupId>org.primefaces</groupId><artifactId>primefaces</artifactId><version>15.0.13</version><classifier>jakarta</classifier></dependency>
     <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-core</artifactId><version>${flyway.version}</version></dependency>
     <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-database-derby</artifactId><version>${flyway.version}</version><scope>runtime</scope></dependency>
-    <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-database-postgresql</artifactId><version>${flyway.version}</version><scope>runtime</scope></dependency>
+    <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-database-postgresql</artifactId><version>${flyway.version}</version></dependency>
     <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><version>${caffeine.version}</version></dependency>
     <dependency><groupId>com.fasterxml.uuid</groupId><artifactId>java-uuid-generator</artifactId><version>${uuid-generator.version}</version></dependency>
     <dependency><groupId>org.dhatim</groupId><artifactId>fastexcel</artifactId><version>0.20.4</version></dependency>
@@ -653,7 +651,7 @@
             <phase>${test-tools.phase}</phase>
             <goals><goal>copy</goal></goals>
             <configuration>
-              <artifact>org.openapitools:openapi-generator-cli:7.29.0</artifact>
+              <artifact>org.openapitools:openapi-generator-cli:7.27.0</artifact>
               <outputDirectory>${project.build.directory}/openapi-generator</outputDirectory>
               <stripVersion>true</stripVersion>
             </configuration>

@@ -525,6 +525,7 @@ class ArchitectureTest {
             "jakarta.",
             "org.eclipse.microprofile.",
             "org.flywaydb.core.",
+            "org.flywaydb.database.postgresql.",
             "com.github.benmanes.caffeine.",
             "org.apache.commons.csv.",
             "org.apache.commons.io.",

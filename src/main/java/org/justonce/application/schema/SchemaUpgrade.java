@@ -11,6 +11,7 @@ import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
+import org.flywaydb.database.postgresql.PostgreSQLConfigurationExtension;
 import org.justonce.platform.Database;
 import org.justonce.platform.Log;
 import org.justonce.platform.SqlDialect;
@@ -68,10 +69,12 @@ final class SchemaUpgrade {
             .failOnMissingLocations(true)
             .table(historyTable)
             .placeholders(placeholders(dialect))
-            .configuration(Map.of("flyway.postgresql.transactional.lock", "false"))
             .validateMigrationNaming(true)
             .lockRetryCount(RETRY_FOREVER)
             .cleanDisabled(true);
+    configuration
+        .getConfigurationExtension(PostgreSQLConfigurationExtension.class)
+        .setTransactionalLock(false);
     return dialect.isRemote() ? configuration.callbacks(new OnlineMigration()) : configuration;
   }
 

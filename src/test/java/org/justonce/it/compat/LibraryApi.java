@@ -96,19 +96,14 @@ final class LibraryApi {
         behavior.getParameters().stream().flatMap(parameter -> breakingChanges(name, parameter)));
   }
 
-  /** An annotation may gain an element that has a default, and no element may lose its default. */
+  /** An annotation may gain an element that has a default. */
   private static Stream<String> breakingChanges(String name, JApiMethod method) {
-    boolean hasDefault = hasDefault(method.getNewMethod());
-    if (method.getOldMethod().isEmpty() && hasDefault) {
+    if (method.getOldMethod().isEmpty() && hasDefault(method.getNewMethod())) {
       return Stream.empty();
     }
-    boolean lostDefault =
-        hasDefault(method.getOldMethod()) && method.getNewMethod().isPresent() && !hasDefault;
-    return Stream.of(
-            breakingChanges(name, (JApiBehavior) method),
-            breakingChanges(name, method.getReturnType()),
-            lostDefault ? Stream.of(name + ": default removed") : Stream.<String>empty())
-        .flatMap(changes -> changes);
+    return Stream.concat(
+        breakingChanges(name, (JApiBehavior) method),
+        breakingChanges(name, method.getReturnType()));
   }
 
   private static boolean hasDefault(Optional<CtMethod> method) {

@@ -75,7 +75,7 @@ class LibraryApiTest {
             "library.Shop.sell(int): method removed",
             "library.Shop$Size.S: field removed",
             "library.Shop$Line(java.lang.String): constructor removed",
-            "library.Shop$Sold.by(): default removed",
+            "library.Shop$Sold.by(): annotation element default removed",
             "library.Shop$Listener.lost(): method added to interface",
             "library.Shop$Closed: class now checked exception",
             "library.Shop$Closed: superclass removed");
