@@ -65,8 +65,8 @@
 
     <!-- classes load faster without verification. The packaged server, liberty:run, WildFly and Payara are tested with it -->
     <test.unverified>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.unverified>
-    <!-- Java 25 would warn of Netty and the broker's native code. Java 17 does not know the last option -->
-    <test.native-access>--enable-native-access=ALL-UNNAMED -XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow</test.native-access>
+    <!-- Java 25 would warn of Netty and the broker's native code -->
+    <test.native-access>--enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow</test.native-access>
     <!-- the first tier of tests; the profiles override these -->
     <unit.skip>false</unit.skip>
     <unit.groups/>
@@ -569,7 +569,7 @@
           <statelessTestsetInfoReporter><disable>true</disable></statelessTestsetInfoReporter>
           <forkCount>${unit.forks}</forkCount>
           <!-- Derby compiles each statement to a class, and would keep only 100 -->
-          <argLine>${test.unverified} ${test.native-access} -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=160m -XX:+UseSerialGC -XX:+UseTransparentHugePages -Duser.timezone=UTC -Dderby.language.statementCacheSize=3000</argLine>
+          <argLine>${test.unverified} ${test.native-access} -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=160m -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Duser.timezone=UTC -Dderby.language.statementCacheSize=3000</argLine>
           <!-- what the tests log is beside their reports -->
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <systemPropertyVariables>

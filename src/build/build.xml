@@ -43,6 +43,7 @@
       <manifest>
         <attribute name="Main-Class" value="org.justonce.launcher.Launcher"/>
         <attribute name="Implementation-Version" value="${project.version}"/>
+        <attribute name="Enable-Native-Access" value="ALL-UNNAMED"/>
         <attribute name="Premain-Class" value="org.justonce.launcher.Tether"/>
       </manifest>
       <fileset dir="${project.build.outputDirectory}" includes="org/justonce/launcher/**,org/justonce/setting/**"

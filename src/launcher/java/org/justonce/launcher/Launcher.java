@@ -88,6 +88,8 @@ public final class Launcher {
         });
     LogManager.getLogManager().reset();
     Logger.getLogger("").addHandler(warnings);
+    // Java 25 would print a warning when the broker's client uses sun.misc.Unsafe.
+    System.setProperty("io.netty.noUnsafe", "true");
     try (WarClasses war = WarClasses.open(jar, "(?!derby|primefaces)")) {
       int status = CheckCommand.run(settings, war.loader(), report);
       System.out.println(

@@ -34,8 +34,20 @@ record AuthorizationLifecycle(
     OrderHistory history,
     Event<ProviderWorkDue> workDue) {
 
+  // In a compact constructor, Java 17 would not see the event's type.
   @Inject
-  AuthorizationLifecycle {}
+  AuthorizationLifecycle(
+      AuthorizationStore store,
+      OrderStore orders,
+      PaymentStore payments,
+      OrderHistory history,
+      Event<ProviderWorkDue> workDue) {
+    this.store = store;
+    this.orders = orders;
+    this.payments = payments;
+    this.history = history;
+    this.workDue = workDue;
+  }
 
   /** The order's holds. This costs no query unless the order is captured manually. */
   List<PaymentAuthorization> holdsOf(Order order) {
