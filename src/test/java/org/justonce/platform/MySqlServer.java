@@ -88,15 +88,14 @@ public final class MySqlServer implements AutoCloseable {
   }
 
   public String url(String database) {
-    return "jdbc:%s://127.0.0.1:%d/%s?user=root".formatted(kind, port, database);
+    return "jdbc:%s://127.0.0.1:%d/%s?user=root&sslMode=%s"
+        .formatted(kind, port, database, kind.equals("mysql") ? "DISABLED" : "disable");
   }
 
   private DataSource dataSource(String database) {
     if (kind.equals("mysql")) {
       MysqlDataSource source = new MysqlDataSource();
-      source.setUrl(
-          url(database)
-              + "&sslMode=DISABLED&sessionVariables=transaction_isolation='READ-COMMITTED'");
+      source.setUrl(url(database) + "&sessionVariables=transaction_isolation='READ-COMMITTED'");
       return source;
     }
     try {
