@@ -13,8 +13,7 @@ import java.lang.annotation.Target;
  * {@link ApplicationScoped} stands a proxy, which calls what is not public by reflection: too much
  * for what each protected request passes many times.
  */
-@SuppressWarnings(
-    "InjectScopeAnnotationOnInterfaceOrAbstractClass") // a stereotype may have a scope
+@SuppressWarnings("InjectScopeAnnotationOnInterfaceOrAbstractClass")
 @Stereotype
 @Singleton
 @Target(ElementType.TYPE)

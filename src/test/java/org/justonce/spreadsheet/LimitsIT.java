@@ -149,7 +149,7 @@ class LimitsIT {
   void emptyRowsAndLineBreaksInCellsDoNotCountAsRows() {
     String file = "sku,price,name\nA,1,\"a\nb\"\n" + ",,\n".repeat(Limits.MAX_ROWS) + "B,2";
     assertThat(ReadResult.of(file.getBytes(US_ASCII)).rowsAndProblems)
-        .containsExactly("2 A|1|a\nb", "1000004 B|2|");
+        .containsExactly("2 A|1|a\nb", "1000003 B|2|");
   }
 
   @Test
