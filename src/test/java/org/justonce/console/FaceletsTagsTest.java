@@ -29,6 +29,20 @@ class FaceletsTagsTest {
     assertThat(Path.of("src/test/resources/console/parts.xhtml")).content(UTF_8).contains(tags);
   }
 
+  /** These operations return an Optional on Open Liberty, and a Boolean on WildFly and Payara. */
+  @Test
+  void noExpressionUsesAStreamOperationOnWhichTheServersDisagree() throws IOException {
+    try (Stream<Path> files = Files.walk(WEBAPP)) {
+      assertThat(files.filter(file -> file.toString().endsWith(".xhtml")))
+          .isNotEmpty()
+          .allSatisfy(
+              page ->
+                  assertThat(page)
+                      .content(UTF_8)
+                      .doesNotContain(".anyMatch(", ".allMatch(", ".noneMatch("));
+    }
+  }
+
   @Test
   void noPageUsesARawTableFormOrInlineStyle() throws IOException {
     try (Stream<Path> pages = Files.list(WEBAPP.resolve("admin"))) {

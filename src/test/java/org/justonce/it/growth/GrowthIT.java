@@ -110,7 +110,7 @@ class GrowthIT {
    */
   private static final Pattern BATCH_STATEMENT =
       Pattern.compile(
-          ".* claimed_order_id IN \\(.*|SELECT e.id, e.stream, \\(.* FIRST 200 ROWS ONLY");
+          ".* claimed_order_id IN \\(.*|SELECT e.id, e.stream, \\(.* FETCH FIRST \\$3 ROWS ONLY");
 
   private static final int MAX_BATCH_PAGES = 200 * 4;
 
