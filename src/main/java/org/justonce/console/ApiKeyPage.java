@@ -9,6 +9,7 @@ import org.justonce.admin.AuditedApiKeys;
 import org.justonce.admin.NewKeys;
 import org.justonce.admin.RotateApiKey;
 import org.justonce.console.page.ConsolePage;
+import org.justonce.console.page.DetailPage;
 import org.justonce.console.page.FormDeeds;
 import org.justonce.console.page.FormFields;
 import org.justonce.platform.Problem;
@@ -20,9 +21,7 @@ import org.justonce.security.KeyChange;
 /** One API key in the console: shown once when it is new; replaced, revoked. */
 @Named("apiKey")
 @RequestScoped
-public class ApiKeyPage {
-
-  private static final int MAX_REASON = 1024;
+public class ApiKeyPage extends DetailPage {
 
   private static final Map<String, String> LABELS =
       Map.of("reason", "Reason", "overlap", "The old key stays valid");
@@ -32,13 +31,11 @@ public class ApiKeyPage {
   @Inject private FormDeeds deeds;
   @Inject private NewKeys made;
 
-  private String id;
   private Optional<ApiKeyView> key = Optional.empty();
   private String text;
 
   private String form;
   private String overlap = "P1D";
-  private String reason;
 
   /** The page of a key; its address tells the id, never the key. */
   static String place(String id) {
@@ -46,6 +43,7 @@ public class ApiKeyPage {
   }
 
   /** Reads the key that the parameter names; a new one is shown by this page alone, once. */
+  @Override
   public void load() {
     key = Optional.ofNullable(id).flatMap(keys::find);
     if (!ConsolePage.isPostback()) {
@@ -88,7 +86,7 @@ public class ApiKeyPage {
     try {
       RotateApiKey command =
           RotateApiKey.read(
-              new FormFields().with("overlap", overlap).with("reason", reason).document(),
+              new FormFields().with("overlap", overlap).with("reason", getReason()).document(),
               ConsolePage.operatorName());
       if (!deeds.isKnown(form)) {
         ConsolePage.showErrorHere(
@@ -121,10 +119,10 @@ public class ApiKeyPage {
 
   /** Disables the key for good. */
   public String revoke() {
-    if (!ConsolePage.validateReason(reason, MAX_REASON)) {
+    if (!ConsolePage.validateReason(getReason())) {
       return null;
     }
-    KeyChange change = changes.revoke(id, reason, ConsolePage.operatorName());
+    KeyChange change = changes.revoke(id, getReason(), ConsolePage.operatorName());
     if (change instanceof KeyChange.Refused refused) {
       ConsolePage.showErrorHere(words(refused.problem()));
       return null;
@@ -153,27 +151,11 @@ public class ApiKeyPage {
     this.form = form;
   }
 
-  public String getId() {
-    return id;
-  }
-
-  public void setId(String id) {
-    this.id = id;
-  }
-
   public String getOverlap() {
     return overlap;
   }
 
   public void setOverlap(String overlap) {
     this.overlap = overlap;
-  }
-
-  public String getReason() {
-    return reason;
-  }
-
-  public void setReason(String reason) {
-    this.reason = reason;
   }
 }

@@ -62,8 +62,6 @@ public class ApiKeysPage extends PagedList<ApiKeyView> {
   private String lastDay;
   private final Map<String, Boolean> ticked = new HashMap<>();
 
-  private String reason;
-
   /** Reads the page that the parameters name. */
   public void load() {
     loadPage(
@@ -145,7 +143,7 @@ public class ApiKeysPage extends PagedList<ApiKeyView> {
         .with("client", newClient)
         .with("tenant", newTenant)
         .with("roles", roles)
-        .with("reason", reason);
+        .with("reason", getReason());
   }
 
   /** The name of the form that makes a key. */
@@ -190,14 +188,6 @@ public class ApiKeysPage extends PagedList<ApiKeyView> {
 
   public void setNewTenant(String newTenant) {
     this.newTenant = newTenant;
-  }
-
-  public String getReason() {
-    return reason;
-  }
-
-  public void setReason(String reason) {
-    this.reason = reason;
   }
 
   /** By role. */

@@ -13,6 +13,7 @@ import org.justonce.admin.KeyRejectionStore;
 import org.justonce.admin.Reason;
 import org.justonce.admin.ReleaseRecord;
 import org.justonce.console.page.ConsolePage;
+import org.justonce.console.page.DetailPage;
 import org.justonce.idempotency.IdempotencyProblem;
 import org.justonce.idempotency.IdempotencyRecords;
 import org.justonce.idempotency.KeyRules;
@@ -22,9 +23,7 @@ import org.justonce.idempotency.StoredRecord;
 /** One idempotency record in the console, and what may be done to it. */
 @Named("record")
 @RequestScoped
-public class RecordPage {
-
-  private static final int MAX_REASON = 1024;
+public class RecordPage extends DetailPage {
 
   /** The record has the time of the database, a refusal that of its node. */
   private static final Duration CLOCKS_DIFFER = Duration.ofSeconds(1);
@@ -36,15 +35,12 @@ public class RecordPage {
   @Inject private AuditedRecords changes;
   @Inject private KeyRejectionStore refusals;
 
-  private String id;
-
   private String owner;
-
-  private String reason;
 
   private Optional<StoredRecord> found = Optional.empty();
 
   /** Reads the record that the parameter names. */
+  @Override
   public void load() {
     found = name().flatMap(records::find);
   }
@@ -139,7 +135,7 @@ public class RecordPage {
 
   /** Takes the key from the run that the page has shown. */
   public String release() {
-    if (!ConsolePage.validateReason(reason, MAX_REASON)) {
+    if (!ConsolePage.validateReason(getReason())) {
       return null;
     }
     IdempotencyRecords.Release outcome =
@@ -147,67 +143,44 @@ public class RecordPage {
             .map(
                 one ->
                     changes.release(
-                        one, new ReleaseRecord(owner, reason), ConsolePage.operatorName()))
+                        one, new ReleaseRecord(owner, getReason()), ConsolePage.operatorName()))
             .orElse(IdempotencyRecords.Release.UNKNOWN);
-    switch (outcome) {
+    return switch (outcome) {
       case RELEASED ->
-          ConsolePage.showSuccess(
+          done(
               "The key is released. The next retry runs the operation, unless its route of the gateway is at-most-once.");
-      case NOT_HELD ->
-          ConsolePage.showSuccess("The key was no longer in use. Nothing was changed.");
-      case HELD_BY_ANOTHER -> {
-        return stay("Another request is using the key now. Nothing was changed.");
-      }
-      case UNKNOWN -> {
-        return stay("This record no longer exists.");
-      }
-      default -> throw new IllegalStateException(outcome.name());
-    }
-    return again();
+      case NOT_HELD -> done("The key was no longer in use. Nothing was changed.");
+      case HELD_BY_ANOTHER -> stay("Another request is using the key now. Nothing was changed.");
+      case UNKNOWN -> stay("This record no longer exists.");
+    };
   }
 
   /** Ends the record before its time. */
   public String expire() {
-    if (!ConsolePage.validateReason(reason, MAX_REASON)) {
+    if (!ConsolePage.validateReason(getReason())) {
       return null;
     }
     IdempotencyRecords.Expiry outcome =
         name()
-            .map(one -> changes.expire(one, new Reason(reason), ConsolePage.operatorName()))
+            .map(one -> changes.expire(one, new Reason(getReason()), ConsolePage.operatorName()))
             .orElse(IdempotencyRecords.Expiry.UNKNOWN);
-    switch (outcome) {
-      case EXPIRED -> ConsolePage.showSuccess("The key has expired and can be used again.");
-      case ALREADY_EXPIRED ->
-          ConsolePage.showSuccess("The key had already expired. Nothing was changed.");
-      case RUNNING -> {
-        return stay("A request is using the key. Nothing was changed.");
-      }
-      case UNKNOWN -> {
-        return stay("This record no longer exists.");
-      }
-      default -> throw new IllegalStateException(outcome.name());
-    }
-    return again();
+    return switch (outcome) {
+      case EXPIRED -> done("The key has expired and can be used again.");
+      case ALREADY_EXPIRED -> done("The key had already expired. Nothing was changed.");
+      case RUNNING -> stay("A request is using the key. Nothing was changed.");
+      case UNKNOWN -> stay("This record no longer exists.");
+    };
   }
 
   /** With what was typed in, and the record as it is now. */
   private String stay(String refusal) {
-    ConsolePage.showErrorHere(refusal);
     owner = null;
-    load();
-    return null;
+    return showError(refusal);
   }
 
-  private static String again() {
+  private static String done(String message) {
+    ConsolePage.showSuccess(message);
     return "/admin/record.xhtml?faces-redirect=true&includeViewParams=true";
-  }
-
-  public String getId() {
-    return id;
-  }
-
-  public void setId(String id) {
-    this.id = id;
   }
 
   /** The run that the page shows. */
@@ -217,13 +190,5 @@ public class RecordPage {
 
   public void setOwner(String owner) {
     this.owner = owner;
-  }
-
-  public String getReason() {
-    return reason;
-  }
-
-  public void setReason(String reason) {
-    this.reason = reason;
   }
 }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.justonce.admin.FailFastService;
 import org.justonce.admin.SetFailFast;
 import org.justonce.console.page.ConsolePage;
+import org.justonce.console.page.ReasonForm;
 import org.justonce.idempotency.FailFastCause;
 import org.justonce.idempotency.FailFastMode;
 import org.justonce.idempotency.FailFastSetting;
@@ -17,15 +18,13 @@ import org.justonce.platform.StoreFailure;
 /** The fail-fast switch in the console. */
 @Named("failFast")
 @RequestScoped
-public class SwitchPage {
+public class SwitchPage extends ReasonForm {
 
   private static final int MAX_REASON = 255;
 
   @Inject private FailFastSwitch failFast;
   @Inject private FailFastService service;
   @Inject private Database database;
-
-  private String reason;
 
   public boolean isClosed() {
     return !failFast.causes().isEmpty();
@@ -68,11 +67,11 @@ public class SwitchPage {
   }
 
   private String set(FailFastMode mode, String done) {
-    if (!ConsolePage.validateReason(reason, MAX_REASON)) {
+    if (!ConsolePage.validateReason(getReason(), MAX_REASON)) {
       return null;
     }
     try {
-      service.set(new SetFailFast(mode, reason, ConsolePage.operatorName()));
+      service.set(new SetFailFast(mode, getReason(), ConsolePage.operatorName()));
       failFast.look();
       ConsolePage.showSuccess(done);
     } catch (RuntimeException e) {
@@ -84,18 +83,6 @@ public class SwitchPage {
               + " wrong.");
       return null;
     }
-    return again();
-  }
-
-  private static String again() {
     return "/admin/fail-fast.xhtml?faces-redirect=true";
-  }
-
-  public String getReason() {
-    return reason;
-  }
-
-  public void setReason(String reason) {
-    this.reason = reason;
   }
 }

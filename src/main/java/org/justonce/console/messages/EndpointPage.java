@@ -33,7 +33,6 @@ public class EndpointPage extends PagedList<Delivery> {
   private String id;
   private String stateFilter;
   private String orderFilter;
-  private String reason;
   private Endpoint endpoint;
   private int waitingCount;
   private List<Attempt> lastAttempt = List.of();
@@ -100,11 +99,11 @@ public class EndpointPage extends PagedList<Delivery> {
 
   /** Enables or disables the endpoint. Enabling also ends any backoff. */
   public String switchTo(boolean enabled) {
-    if (!ConsolePage.validateReason(reason)) {
+    if (!ConsolePage.validateReason(getReason())) {
       return null;
     }
     try {
-      auditedEndpoints.setEnabled(id, enabled, reason, ConsolePage.operatorName());
+      auditedEndpoints.setEnabled(id, enabled, getReason(), ConsolePage.operatorName());
     } catch (ProblemException e) {
       ConsolePage.showErrorHere(e, Map.of());
       return null;
@@ -138,13 +137,5 @@ public class EndpointPage extends PagedList<Delivery> {
 
   public void setOrder(String orderFilter) {
     this.orderFilter = orderFilter;
-  }
-
-  public String getReason() {
-    return reason;
-  }
-
-  public void setReason(String reason) {
-    this.reason = reason;
   }
 }

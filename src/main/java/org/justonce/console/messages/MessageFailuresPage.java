@@ -24,8 +24,6 @@ public class MessageFailuresPage extends ListPage<FailedMessage> {
   @Inject private MessageQueries messages;
   @Inject private ClosedMessages acknowledgements;
 
-  private String reason;
-
   @Override
   protected List<FailedMessage> readRows(String after, int limit) {
     return messages.failed(
@@ -67,23 +65,15 @@ public class MessageFailuresPage extends ListPage<FailedMessage> {
             .map(MessageCursor::decode)
             .flatMap(Optional::stream)
             .toList();
-    if (!ConsolePage.validateSelection(selection) || !ConsolePage.validateReason(reason)) {
+    if (!ConsolePage.validateSelection(selection) || !ConsolePage.validateReason(getReason())) {
       return null;
     }
     int acknowledgedCount = 0;
     for (MessageCursor failure : selection) {
       acknowledgedCount +=
-          acknowledgements.acknowledge(failure, reason, ConsolePage.operatorName()) ? 1 : 0;
+          acknowledgements.acknowledge(failure, getReason(), ConsolePage.operatorName()) ? 1 : 0;
     }
     ConsolePage.showBulkResult("Failures acknowledged", acknowledgedCount, selection.size());
     return ConsolePage.redirectTo(new PageUrls().afterCursor(null));
-  }
-
-  public String getReason() {
-    return reason;
-  }
-
-  public void setReason(String reason) {
-    this.reason = reason;
   }
 }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.justonce.admin.AuditedOutbox;
 import org.justonce.admin.Reason;
 import org.justonce.console.page.ConsolePage;
+import org.justonce.console.page.DetailPage;
 import org.justonce.messaging.EventParking.Parking;
 import org.justonce.messaging.EventParking.Retry;
 import org.justonce.messaging.OutboxEvents;
@@ -16,19 +17,16 @@ import org.justonce.platform.Identifiers;
 /** One event of the outbox in the console, and what may be done to it. */
 @Named("outboxEvent")
 @RequestScoped
-public class OutboxEventPage {
-
-  private static final int MAX_REASON = 1024;
+public class OutboxEventPage extends DetailPage {
 
   @Inject private OutboxEvents events;
   @Inject private AuditedOutbox changes;
 
-  private String id;
-  private String reason;
   private Optional<StoredEvent> found = Optional.empty();
   private Optional<StoredEvent.Payload> payload = Optional.empty();
 
   /** Reads the event that the parameter names. */
+  @Override
   public void load() {
     payload = name().flatMap(events::payload);
     found = payload.flatMap(any -> events.find(id));
@@ -63,88 +61,50 @@ public class OutboxEventPage {
 
   /** Lets the next look of a relay find the event. */
   public String retry() {
-    if (!ConsolePage.validateReason(reason, MAX_REASON)) {
+    if (!ConsolePage.validateReason(getReason())) {
       return null;
     }
     Retry.Outcome outcome =
         name()
-            .map(one -> changes.retry(one, new Reason(reason), ConsolePage.operatorName()))
+            .map(one -> changes.retry(one, new Reason(getReason()), ConsolePage.operatorName()))
             .map(Retry::outcome)
             .orElse(Retry.Outcome.UNKNOWN);
-    switch (outcome) {
-      case RETRIED -> ConsolePage.showSuccess("The event will be sent as soon as possible.");
-      case BEHIND_PARKED ->
-          ConsolePage.showSuccess(
-              "An earlier event of this order is parked. Retry that one first.");
-      case BEING_SENT -> {
-        return stay("The events of this order are being sent right now. Nothing was changed.");
-      }
-      case ALREADY_SENT ->
-          ConsolePage.showSuccess("The event was already sent. Nothing was changed.");
-      case UNKNOWN -> {
-        return stay("This event no longer exists.");
-      }
-      default -> throw new IllegalStateException(outcome.name());
-    }
-    return again();
+    return switch (outcome) {
+      case RETRIED -> done("The event will be sent as soon as possible.");
+      case BEHIND_PARKED -> done("An earlier event of this order is parked. Retry that one first.");
+      case BEING_SENT ->
+          showError("The events of this order are being sent right now. Nothing was changed.");
+      case ALREADY_SENT -> done("The event was already sent. Nothing was changed.");
+      case UNKNOWN -> showError("This event no longer exists.");
+    };
   }
 
   /** Keeps the event back, and what comes after it in its stream. */
   public String park() {
-    if (!ConsolePage.validateReason(reason, MAX_REASON)) {
+    if (!ConsolePage.validateReason(getReason())) {
       return null;
     }
     Parking outcome =
         name()
-            .map(one -> changes.park(one, new Reason(reason), ConsolePage.operatorName()))
+            .map(one -> changes.park(one, new Reason(getReason()), ConsolePage.operatorName()))
             .orElse(Parking.UNKNOWN);
-    switch (outcome) {
+    return switch (outcome) {
       case PARKED ->
-          ConsolePage.showSuccess(
+          done(
               "The event is parked. It and the later events of this order are not sent until you"
                   + " retry it.");
-      case ALREADY_PARKED ->
-          ConsolePage.showSuccess("The event was already parked. Nothing was changed.");
-      case CLAIMED -> {
-        return stay(
-            "The events of this order are being sent right now. Nothing was changed. Try again"
-                + " soon.");
-      }
-      case ALREADY_SENT -> {
-        return stay("The event was already sent. Nothing was changed.");
-      }
-      case UNKNOWN -> {
-        return stay("This event no longer exists.");
-      }
-      default -> throw new IllegalStateException(outcome.name());
-    }
-    return again();
+      case ALREADY_PARKED -> done("The event was already parked. Nothing was changed.");
+      case CLAIMED ->
+          showError(
+              "The events of this order are being sent right now. Nothing was changed. Try again"
+                  + " soon.");
+      case ALREADY_SENT -> showError("The event was already sent. Nothing was changed.");
+      case UNKNOWN -> showError("This event no longer exists.");
+    };
   }
 
-  /** With what was typed in, and the event as it is now. */
-  private String stay(String refusal) {
-    ConsolePage.showErrorHere(refusal);
-    load();
-    return null;
-  }
-
-  private static String again() {
+  private static String done(String message) {
+    ConsolePage.showSuccess(message);
     return "/admin/outbox-event.xhtml?faces-redirect=true&includeViewParams=true";
-  }
-
-  public String getId() {
-    return id;
-  }
-
-  public void setId(String id) {
-    this.id = id;
-  }
-
-  public String getReason() {
-    return reason;
-  }
-
-  public void setReason(String reason) {
-    this.reason = reason;
   }
 }

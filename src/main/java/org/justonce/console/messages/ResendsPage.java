@@ -38,7 +38,6 @@ public class ResendsPage extends PagedList<Resend> {
   private String formToken;
   private String from;
   private String to;
-  private String reason;
 
   public void load() {
     endpoint = queries.find(endpointId).orElse(null);
@@ -70,7 +69,7 @@ public class ResendsPage extends PagedList<Resend> {
               .with("eventId", eventId)
               .with("from", inUtc(from))
               .with("to", inUtc(to))
-              .with("reason", reason);
+              .with("reason", getReason());
       ResendEvents command = fields.read(ResendEvents::read);
       if (formDeduplicator
           .once(formToken, () -> auditedActions.resend(command, ConsolePage.operatorName()).id())
@@ -140,13 +139,5 @@ public class ResendsPage extends PagedList<Resend> {
 
   public void setTo(String to) {
     this.to = to;
-  }
-
-  public String getReason() {
-    return reason;
-  }
-
-  public void setReason(String reason) {
-    this.reason = reason;
   }
 }

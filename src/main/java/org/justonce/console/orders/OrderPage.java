@@ -10,8 +10,8 @@ import org.justonce.admin.approval.ApprovalStore;
 import org.justonce.application.TenantScope;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.ConsolePage;
+import org.justonce.console.page.DetailPage;
 import org.justonce.console.page.FormFields;
-import org.justonce.console.page.ReasonForm;
 import org.justonce.order.HistoryView;
 import org.justonce.order.OrderStatus;
 import org.justonce.order.OrderView;
@@ -28,7 +28,7 @@ import org.justonce.platform.ProblemException;
 /** The console page of an order, with its payments, its history and a form to mark it as paid. */
 @Named("order")
 @RequestScoped
-public class OrderPage extends ReasonForm {
+public class OrderPage extends DetailPage {
 
   private static final int PAGE_SIZE = 25;
 
@@ -37,7 +37,6 @@ public class OrderPage extends ReasonForm {
   @Inject private MoneyForms moneyForms;
   @Inject private ApprovalStore approvals;
 
-  private String id;
   private String historyCursor;
   private Optional<OrderView> loadedOrder = Optional.empty();
   private List<PaymentView> payments = List.of();
@@ -49,6 +48,7 @@ public class OrderPage extends ReasonForm {
   private String currency;
 
   /** Loads the order and a page of its history, and prefills the form with the amount due. */
+  @Override
   public void load() {
     loadedOrder = Optional.ofNullable(id).flatMap(key -> orders.find(TenantScope.ALL, key));
     if (loadedOrder.isPresent()) {
@@ -201,14 +201,6 @@ public class OrderPage extends ReasonForm {
         .with("acceptDifference", rule == AmountRule.ACCEPT_DIFFERENCE)
         .with("partPayment", rule == AmountRule.PART_PAYMENT)
         .with("reason", getReason());
-  }
-
-  public String getId() {
-    return id;
-  }
-
-  public void setId(String id) {
-    this.id = id;
   }
 
   public String getAfter() {

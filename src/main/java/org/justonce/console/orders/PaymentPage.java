@@ -16,11 +16,11 @@ import org.justonce.application.paging.Sort;
 import org.justonce.application.paging.TimeRange;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.ConsolePage;
+import org.justonce.console.page.DetailPage;
 import org.justonce.console.page.FormFields;
 import org.justonce.console.page.Labels;
 import org.justonce.console.page.OrderNames;
 import org.justonce.console.page.PageUrls;
-import org.justonce.console.page.ReasonForm;
 import org.justonce.console.page.Times;
 import org.justonce.correction.PaymentShare;
 import org.justonce.correction.ResolutionResult;
@@ -45,7 +45,7 @@ import org.justonce.security.CurrentCaller;
 /** The console page of a payment, with forms to resolve one that is unapplied (pays no order). */
 @Named("payment")
 @RequestScoped
-public class PaymentPage extends ReasonForm {
+public class PaymentPage extends DetailPage {
 
   @Inject private PaymentQueries payments;
   @Inject private PaymentsPage paymentList;
@@ -57,7 +57,6 @@ public class PaymentPage extends ReasonForm {
   @Inject private MoneyForms moneyForms;
   @Inject private AuditList auditLog;
 
-  private String id;
   private String orderId;
   private PaymentView payment;
   private ReceiptView receipt;
@@ -67,6 +66,7 @@ public class PaymentPage extends ReasonForm {
   private AuditList.Row recording;
   private List<CandidateOrders.Candidate> candidates = List.of();
 
+  @Override
   public void load() {
     payment = Optional.ofNullable(id).flatMap(payments::find).orElse(null);
     receipt = isReadable() ? receipts.ofPayment(id).orElse(null) : null;
@@ -332,21 +332,6 @@ public class PaymentPage extends ReasonForm {
         .flatMap(key -> orders.find(TenantScope.ALL, key))
         .map(view -> " " + OrderPage.paymentMessage(view))
         .orElse("");
-  }
-
-  /** Shows an error and reloads the payment, keeping the form's input. */
-  String showError(String message) {
-    ConsolePage.showErrorHere(message);
-    load();
-    return null;
-  }
-
-  public String getId() {
-    return id;
-  }
-
-  public void setId(String id) {
-    this.id = id;
   }
 
   public String getOrderId() {

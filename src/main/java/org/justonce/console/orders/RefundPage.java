@@ -6,8 +6,8 @@ import jakarta.inject.Named;
 import java.util.Optional;
 import org.justonce.admin.DecideRefund;
 import org.justonce.console.page.ConsolePage;
+import org.justonce.console.page.DetailPage;
 import org.justonce.console.page.FormFields;
-import org.justonce.console.page.ReasonForm;
 import org.justonce.order.OrderProblem;
 import org.justonce.platform.ProblemException;
 import org.justonce.refund.Refund;
@@ -19,16 +19,16 @@ import org.justonce.refund.request.RefundService;
 /** The console page of a refund, on which an operator can record its result. */
 @Named("refunds")
 @RequestScoped
-public class RefundPage extends ReasonForm {
+public class RefundPage extends DetailPage {
 
   @Inject private RefundService refunds;
   @Inject private MoneyForms moneyForms;
 
-  private String id;
   private String providerRefundId;
 
   private Optional<Refund> refund = Optional.empty();
 
+  @Override
   public void load() {
     refund = Optional.ofNullable(id).flatMap(refunds::find);
   }
@@ -115,20 +115,6 @@ public class RefundPage extends ReasonForm {
             ? "The result of the refund is recorded."
             : "This result was already recorded. Nothing was changed.");
     return "/admin/refund.xhtml?faces-redirect=true&id=" + id;
-  }
-
-  private String showError(String message) {
-    ConsolePage.showErrorHere(message);
-    load();
-    return null;
-  }
-
-  public String getId() {
-    return id;
-  }
-
-  public void setId(String id) {
-    this.id = id;
   }
 
   public String getRefundRef() {

@@ -5,7 +5,7 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 
 /** The superclass of console beans that show rows of type {@code T} one page at a time. */
-public abstract class PagedList<T> {
+public abstract class PagedList<T> extends ReasonForm {
 
   public static final int PAGE_SIZE = 25;
 
