@@ -22,6 +22,7 @@ import org.justonce.application.paging.QueryParameter;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.FormDeeds;
 import org.justonce.console.page.FormFields;
+import org.justonce.console.page.PageParameters;
 import org.justonce.console.page.PagedList;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredInstant;
@@ -53,9 +54,6 @@ public class ApiKeysPage extends PagedList<ApiKeyView> {
   @Inject private FormDeeds deeds;
   @Inject private NewKeys made;
 
-  private String client;
-  private String tenant;
-
   private String form;
   private String newClient;
   private String newTenant;
@@ -66,10 +64,10 @@ public class ApiKeysPage extends PagedList<ApiKeyView> {
   public void load() {
     loadPage(
         limit -> {
-          ListCursor cursor = QueryParameter.cursor(getAfter(), ListCursor::decode);
+          ListCursor cursor = PageParameters.cursor(ListCursor::decode);
           return keys.list(
-              QueryParameter.text("client", client),
-              TenantScope.ofFilter(QueryParameter.text("tenant", tenant)),
+              PageParameters.text("client"),
+              TenantScope.ofFilter(PageParameters.text("tenant")),
               cursor == null ? null : cursor.createdAt(),
               cursor == null ? null : cursor.id(),
               limit);
@@ -156,22 +154,6 @@ public class ApiKeysPage extends PagedList<ApiKeyView> {
 
   public void setForm(String form) {
     this.form = form;
-  }
-
-  public String getClient() {
-    return client;
-  }
-
-  public void setClient(String client) {
-    this.client = client;
-  }
-
-  public String getTenant() {
-    return tenant;
-  }
-
-  public void setTenant(String tenant) {
-    this.tenant = tenant;
   }
 
   public String getNewClient() {

@@ -7,14 +7,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalInt;
-import java.util.stream.Stream;
 import org.justonce.admin.ClosedMessages;
 import org.justonce.admin.ConsumedQueues;
 import org.justonce.admin.EventOrderId;
 import org.justonce.application.TenantScope;
 import org.justonce.application.paging.QueryParameter;
 import org.justonce.console.page.ConsolePage;
+import org.justonce.console.page.FormFields;
 import org.justonce.console.page.OrderNames;
+import org.justonce.console.page.PageParameters;
 import org.justonce.console.page.PageUrls;
 import org.justonce.console.page.PagedList;
 import org.justonce.messaging.ConsumedQueue;
@@ -39,8 +40,6 @@ public class DeadLettersPage extends PagedList<DeadLetter> {
 
   private String id;
   private String queue;
-  private String messageId;
-  private String orderFilter;
   private boolean searchedAll = true;
   private DeadLetter letter;
   private List<QueueOption> queues;
@@ -48,19 +47,20 @@ public class DeadLettersPage extends PagedList<DeadLetter> {
   public void load() {
     String orderId =
         ConsolePage.searchOrShowError(
-            () -> orderIdResolver.idOf(QueryParameter.text("order", orderFilter), TenantScope.ALL),
-            null);
+            () -> orderIdResolver.idOf(PageParameters.text("order"), TenantScope.ALL), null);
     if (orderId != null) {
       showOnOnePage(findByOrder(orderId));
       return;
     }
-    loadPage(limit -> readLetters(getAfter(), limit), last -> last.message().id().encode());
+    loadPage(
+        limit -> readLetters(FormFields.submitted("after"), limit),
+        last -> last.message().id().encode());
   }
 
   private List<DeadLetter> readLetters(String cursor, int limit) {
     return deadLetters.list(
         ConsumedQueues.named(queue),
-        QueryParameter.text("messageId", messageId),
+        PageParameters.text("messageId"),
         QueryParameter.cursor(cursor, DeadLetterId::decode),
         limit);
   }
@@ -82,7 +82,7 @@ public class DeadLettersPage extends PagedList<DeadLetter> {
   }
 
   public boolean isUnfiltered() {
-    return Stream.of(messageId, orderFilter).allMatch(filter -> filter == null || filter.isBlank());
+    return FormFields.submitted("messageId").isEmpty() && FormFields.submitted("order").isEmpty();
   }
 
   public void loadDetailPage() {
@@ -180,21 +180,5 @@ public class DeadLettersPage extends PagedList<DeadLetter> {
       return "?";
     }
     return count.getAsInt() > MAX_COUNTED ? MAX_COUNTED + "+" : String.valueOf(count.getAsInt());
-  }
-
-  public String getOrder() {
-    return orderFilter;
-  }
-
-  public void setOrder(String orderFilter) {
-    this.orderFilter = orderFilter;
-  }
-
-  public String getMessageId() {
-    return messageId;
-  }
-
-  public void setMessageId(String messageId) {
-    this.messageId = messageId;
   }
 }

@@ -3,7 +3,8 @@ package org.justonce.console.messages;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
-import org.justonce.application.paging.QueryParameter;
+import org.justonce.console.page.FormFields;
+import org.justonce.console.page.PageParameters;
 import org.justonce.console.page.PagedList;
 import org.justonce.console.page.Times;
 import org.justonce.endpoint.Attempt;
@@ -18,18 +19,16 @@ public class DeliveryPage extends PagedList<Attempt> {
 
   @Inject private EndpointQueries queries;
 
-  private String endpointId;
-  private String eventId;
   private Endpoint endpoint;
   private Delivery delivery;
 
   public void load() {
-    endpoint = queries.find(endpointId).orElse(null);
+    String eventId = FormFields.submitted("event");
+    endpoint = queries.find(FormFields.submitted("endpoint")).orElse(null);
     delivery = endpoint == null ? null : queries.delivery(endpoint, eventId).orElse(null);
     if (delivery != null) {
       loadPage(
-          limit ->
-              queries.attempts(endpoint, eventId, QueryParameter.text("after", getAfter()), limit),
+          limit -> queries.attempts(endpoint, eventId, PageParameters.text("after"), limit),
           Attempt::id);
     }
   }
@@ -55,21 +54,5 @@ public class DeliveryPage extends PagedList<Attempt> {
       case TAKEN -> "Delivered at " + Times.formatExact(delivery.endedAt()) + ".";
       case FAILED -> "Retries ended at " + Times.formatExact(delivery.endedAt()) + ".";
     };
-  }
-
-  public String getEndpointId() {
-    return endpointId;
-  }
-
-  public void setEndpointId(String endpointId) {
-    this.endpointId = endpointId;
-  }
-
-  public String getEventId() {
-    return eventId;
-  }
-
-  public void setEventId(String eventId) {
-    this.eventId = eventId;
   }
 }

@@ -10,7 +10,9 @@ import org.justonce.admin.AuditedEndpoints;
 import org.justonce.application.TenantScope;
 import org.justonce.application.paging.QueryParameter;
 import org.justonce.console.page.ConsolePage;
+import org.justonce.console.page.FormFields;
 import org.justonce.console.page.OrderNames;
+import org.justonce.console.page.PageParameters;
 import org.justonce.console.page.PagedList;
 import org.justonce.console.page.Times;
 import org.justonce.endpoint.Attempt;
@@ -31,8 +33,6 @@ public class EndpointPage extends PagedList<Delivery> {
   @Inject private AuditedEndpoints auditedEndpoints;
 
   private String id;
-  private String stateFilter;
-  private String orderFilter;
   private Endpoint endpoint;
   private int waitingCount;
   private List<Attempt> lastAttempt = List.of();
@@ -46,10 +46,9 @@ public class EndpointPage extends PagedList<Delivery> {
           limit ->
               queries.deliveries(
                   endpoint,
-                  QueryParameter.name("state", stateFilter, Delivery.State.class),
-                  orderNames.idOf(
-                      QueryParameter.text("order", orderFilter), TenantScope.of(endpoint.tenant())),
-                  QueryParameter.text("after", getAfter()),
+                  QueryParameter.name("state", FormFields.submitted("state"), Delivery.State.class),
+                  orderNames.idOf(PageParameters.text("order"), TenantScope.of(endpoint.tenant())),
+                  PageParameters.text("after"),
                   limit),
           Delivery::eventId);
     }
@@ -121,21 +120,5 @@ public class EndpointPage extends PagedList<Delivery> {
 
   public void setId(String id) {
     this.id = id;
-  }
-
-  public String getState() {
-    return stateFilter;
-  }
-
-  public void setState(String stateFilter) {
-    this.stateFilter = stateFilter;
-  }
-
-  public String getOrder() {
-    return orderFilter;
-  }
-
-  public void setOrder(String orderFilter) {
-    this.orderFilter = orderFilter;
   }
 }

@@ -9,10 +9,10 @@ import java.util.Map;
 import org.justonce.admin.AuditedEndpoints;
 import org.justonce.admin.ResendEvents;
 import org.justonce.application.BusinessTime;
-import org.justonce.application.paging.QueryParameter;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.FormDeeds;
 import org.justonce.console.page.FormFields;
+import org.justonce.console.page.PageParameters;
 import org.justonce.console.page.PagedList;
 import org.justonce.endpoint.Endpoint;
 import org.justonce.endpoint.EndpointQueries;
@@ -44,9 +44,7 @@ public class ResendsPage extends PagedList<Resend> {
     loadPage(
         limit ->
             queries.resends(
-                endpoint == null ? null : endpoint.id(),
-                QueryParameter.text("after", getAfter()),
-                limit),
+                endpoint == null ? null : endpoint.id(), PageParameters.text("after"), limit),
         Resend::id);
   }
 

@@ -13,7 +13,6 @@ import org.justonce.accounting.report.ReportPeriod;
 import org.justonce.admin.ReconciliationExport;
 import org.justonce.application.BusinessTime;
 import org.justonce.application.paging.ListCursor;
-import org.justonce.application.paging.QueryParameter;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.PageParameters;
 import org.justonce.console.page.PagedList;
@@ -36,7 +35,7 @@ public class MoneyDayPage extends PagedList<MoneyMovement> {
                 day(),
                 PageParameters.text("provider"),
                 PageParameters.text("currency"),
-                QueryParameter.cursor(PageParameters.text("after"), ListCursor::decode),
+                PageParameters.cursor(ListCursor::decode),
                 limit),
         last -> last.cursor().encode());
     Optional<TableFormat> format = PageParameters.exportFormat();

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.justonce.admin.EventOrderId;
 import org.justonce.application.paging.ListCursor;
-import org.justonce.application.paging.QueryParameter;
+import org.justonce.console.page.FormFields;
 import org.justonce.console.page.PageParameters;
 import org.justonce.console.page.PagedList;
 import org.justonce.provider.ProviderEvent;
@@ -51,7 +51,6 @@ public class ProviderEventsPage extends PagedList<ProviderEvent> {
 
   @Inject private ProviderEventStore events;
 
-  private String id;
   private Optional<ProviderEvent> event = Optional.empty();
 
   public void load() {
@@ -60,13 +59,13 @@ public class ProviderEventsPage extends PagedList<ProviderEvent> {
             events.list(
                 PageParameters.text("provider"),
                 PageParameters.enumValue("reason", ProviderEventStore.Reason.class),
-                QueryParameter.cursor(PageParameters.text("after"), ListCursor::decode),
+                PageParameters.cursor(ListCursor::decode),
                 limit),
         last -> last.cursor().encode());
   }
 
   public void loadDetailPage() {
-    event = Optional.ofNullable(id).flatMap(events::find);
+    event = events.find(FormFields.submitted("id"));
   }
 
   /** Returns the event of the detail page, or null if it does not exist. */
@@ -81,14 +80,6 @@ public class ProviderEventsPage extends PagedList<ProviderEvent> {
 
   public String advice(ProviderEvent providerEvent) {
     return ADVICE.get(providerEvent.reason());
-  }
-
-  public String getId() {
-    return id;
-  }
-
-  public void setId(String id) {
-    this.id = id;
   }
 
   public ProviderEventStore.Reason[] getReasons() {

@@ -7,6 +7,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.justonce.application.BusinessTime;
@@ -43,6 +44,11 @@ public final class PageParameters {
 
   public static <E extends Enum<E>> E enumValue(String name, Class<E> type) {
     return QueryParameter.name(name, text(name), type);
+  }
+
+  /** Returns the cursor of the current page; null on the first. */
+  public static <C> C cursor(Function<String, Optional<C>> decode) {
+    return QueryParameter.cursor(text("after"), decode);
   }
 
   /** Returns the {@code status} parameter, the default if it is absent, or null for "ANY". */

@@ -11,7 +11,6 @@ public abstract class PagedList<T> extends ReasonForm {
 
   private List<T> items = List.of();
   private String nextCursor;
-  private String currentCursor;
 
   /**
    * Loads a page. If the query is rejected, shows the error and leaves the page empty.
@@ -38,14 +37,5 @@ public abstract class PagedList<T> extends ReasonForm {
   /** The cursor of the next page; null on the last. */
   public String getNext() {
     return nextCursor;
-  }
-
-  /** The cursor of the current page, if the view binds it with {@code f:viewParam}. */
-  public String getAfter() {
-    return currentCursor;
-  }
-
-  public void setAfter(String currentCursor) {
-    this.currentCursor = currentCursor;
   }
 }

@@ -11,6 +11,8 @@ import org.justonce.catalogue.ProductQueries;
 import org.justonce.catalogue.ProductView;
 import org.justonce.catalogue.PutProduct;
 import org.justonce.console.page.ConsolePage;
+import org.justonce.console.page.FormFields;
+import org.justonce.console.page.PageParameters;
 import org.justonce.console.page.PagedList;
 import org.justonce.platform.ProblemException;
 
@@ -22,11 +24,6 @@ public class ProductsPage extends PagedList<ProductView> {
   @Inject private ProductQueries queries;
   @Inject private AuditedCatalogue catalogue;
 
-  private String searchText;
-
-  /** "true" lists only products withdrawn from sale, "false" only the others, and null all. */
-  private String withdrawnFilter;
-
   private String sku;
   private final ProductForm form = new ProductForm();
 
@@ -35,9 +32,9 @@ public class ProductsPage extends PagedList<ProductView> {
         limit ->
             queries.list(
                 new ProductFilter(
-                    QueryParameter.text("search", searchText),
-                    QueryParameter.truth("withdrawn", withdrawnFilter)),
-                QueryParameter.cursor(getAfter(), TextCursor::decode),
+                    PageParameters.text("search"),
+                    QueryParameter.truth("withdrawn", FormFields.submitted("withdrawn"))),
+                PageParameters.cursor(TextCursor::decode),
                 limit),
         last -> TextCursor.encode(last.sku()));
   }
@@ -56,22 +53,6 @@ public class ProductsPage extends PagedList<ProductView> {
       ConsolePage.showErrorHere(e, ProductForm.LABELS);
       return null;
     }
-  }
-
-  public String getSearch() {
-    return searchText;
-  }
-
-  public void setSearch(String searchText) {
-    this.searchText = searchText;
-  }
-
-  public String getWithdrawn() {
-    return withdrawnFilter;
-  }
-
-  public void setWithdrawn(String withdrawnFilter) {
-    this.withdrawnFilter = withdrawnFilter;
   }
 
   public ProductForm getForm() {
