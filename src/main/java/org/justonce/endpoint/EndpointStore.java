@@ -11,7 +11,7 @@ import org.justonce.platform.Identifiers;
 import org.justonce.platform.SqlQuery;
 
 /** Stores webhook endpoints and their subscriptions. Transaction: mandatory. */
-final class EndpointStore {
+record EndpointStore(Database database) {
 
   private static final String SELECT =
       """
@@ -23,12 +23,6 @@ final class EndpointStore {
           + """
       , (SELECT MIN(d.waiting_since) FROM webhook_delivery d WHERE d.endpoint_id = e.id) AS oldest
       FROM webhook_endpoint e""";
-
-  private final Database database;
-
-  EndpointStore(Database database) {
-    this.database = database;
-  }
 
   /** An endpoint that this transaction has locked. Its {@code oldestWaitingSince} is not loaded. */
   record Locked(Endpoint endpoint, Secrets secrets, EndpointHeaders headers) {}

@@ -15,7 +15,7 @@ import org.justonce.platform.Database;
 import org.justonce.platform.ListQuery;
 
 /** Reads outbox events to resend them. A "stream" is an order id. Transaction: mandatory. */
-final class PastEvents {
+record PastEvents(Database database) {
 
   static final int PAGE_SIZE = 200;
 
@@ -30,12 +30,6 @@ final class PastEvents {
       SELECT e.id, e.stream, e.sequence, e.type, e.payload, e.trace_context, e.created_at, e.sent_at,
         %s FROM outbox e WHERE\s"""
           .formatted(TENANT_COLUMN);
-
-  private final Database database;
-
-  PastEvents(Database database) {
-    this.database = database;
-  }
 
   /** An event, the tenant of its order, and whether it was published to the JMS topic. */
   record PastEvent(WaitingEvent event, String tenant, boolean isSent) {}

@@ -22,7 +22,11 @@ import org.justonce.platform.Log;
 import org.justonce.platform.ProblemException;
 
 /** Writes an upstream service's response to the gateway's caller, with rewritten headers. */
-final class CallerResponse {
+record CallerResponse(
+    Route route,
+    CrossOrigin crossOrigin,
+    HttpServletRequest request,
+    HttpServletResponse response) {
 
   private static final Log LOG = Log.of(CallerResponse.class);
 
@@ -32,22 +36,6 @@ final class CallerResponse {
   /** Our own server sets these headers, so the service's values are dropped. */
   private static final Set<String> SERVER_HEADERS =
       Set.of("date", "server", "alt-svc", "x-request-id", "x-content-type-options");
-
-  private final Route route;
-  private final CrossOrigin crossOrigin;
-  private final HttpServletRequest request;
-  private final HttpServletResponse response;
-
-  CallerResponse(
-      Route route,
-      CrossOrigin crossOrigin,
-      HttpServletRequest request,
-      HttpServletResponse response) {
-    this.route = route;
-    this.crossOrigin = crossOrigin;
-    this.request = request;
-    this.response = response;
-  }
 
   /** Drops the headers that the caller must not get, and points URLs to the gateway. */
   StoredAnswer rewriteHeaders(StoredAnswer serviceResponse) {

@@ -13,7 +13,7 @@ import org.justonce.idempotency.RecordId;
 import org.justonce.idempotency.StoredAnswer;
 
 /** Stores the gateway's idempotency records in the same table as the API's records. */
-final class DatabaseStore implements GatewayStore {
+record DatabaseStore(Transactions transactions) implements GatewayStore {
 
   /** Short, because concurrent requests lock a key only while they claim or complete it. */
   private static final Duration LOCK_TIMEOUT = Duration.ofMillis(500);
@@ -27,12 +27,6 @@ final class DatabaseStore implements GatewayStore {
      * @throws StoreDownException when the database fails
      */
     <T> T run(Function<IdempotencyStore, T> step, Predicate<T> shouldCommit);
-  }
-
-  private final Transactions transactions;
-
-  DatabaseStore(Transactions transactions) {
-    this.transactions = transactions;
   }
 
   @Override

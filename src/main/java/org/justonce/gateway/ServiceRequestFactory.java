@@ -24,7 +24,12 @@ import org.justonce.platform.TraceContext;
 import org.justonce.security.ApiKeyText;
 
 /** Builds the gateway's upstream requests from a caller's request, with filtered headers. */
-final class ServiceRequestFactory {
+record ServiceRequestFactory(
+    Route route,
+    RequestTarget target,
+    List<String> idempotencyKeyHeaders,
+    HttpServletRequest request,
+    HttpServletResponse response) {
 
   static final String CLIENT_HEADER = "Justonce-Client";
 
@@ -44,25 +49,6 @@ final class ServiceRequestFactory {
 
   private static final List<String> RESERVED_HEADER_PREFIXES =
       List.of("justonce-", "x-forwarded-", "x-original-", "$ws", ":");
-
-  private final Route route;
-  private final RequestTarget target;
-  private final List<String> idempotencyKeyHeaders;
-  private final HttpServletRequest request;
-  private final HttpServletResponse response;
-
-  ServiceRequestFactory(
-      Route route,
-      RequestTarget target,
-      List<String> idempotencyKeyHeaders,
-      HttpServletRequest request,
-      HttpServletResponse response) {
-    this.route = route;
-    this.target = target;
-    this.idempotencyKeyHeaders = idempotencyKeyHeaders;
-    this.request = request;
-    this.response = response;
-  }
 
   /** The undecoded path after the route's prefix. */
   String path() {

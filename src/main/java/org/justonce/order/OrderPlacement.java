@@ -38,7 +38,14 @@ import org.justonce.setting.Setting;
  * others find it.
  */
 @NodeSingleton
-class OrderPlacement {
+record OrderPlacement(
+    Inventory inventory,
+    ProductTurns turns,
+    OrderReferenceStore references,
+    OrderStore orders,
+    @Configured(Setting.ORDER_RESERVATION) Duration reservation,
+    @Configured(Setting.ORDER_LONGEST_RESERVATION) Duration longestReservation,
+    @Configured(Setting.ORDER_PAYMENT_TERM) Duration paymentTerm) {
 
   /** What comes of a command. */
   sealed interface Draft {
@@ -59,31 +66,8 @@ class OrderPlacement {
     record Rejected(PlaceResult reason) implements Draft {}
   }
 
-  private final Inventory inventory;
-  private final ProductTurns turns;
-  private final OrderReferenceStore references;
-  private final OrderStore orders;
-  private final Duration reservation;
-  private final Duration longestReservation;
-  private final Duration paymentTerm;
-
   @Inject
-  OrderPlacement(
-      Inventory inventory,
-      ProductTurns turns,
-      OrderReferenceStore references,
-      OrderStore orders,
-      @Configured(Setting.ORDER_RESERVATION) Duration reservation,
-      @Configured(Setting.ORDER_LONGEST_RESERVATION) Duration longestReservation,
-      @Configured(Setting.ORDER_PAYMENT_TERM) Duration paymentTerm) {
-    this.inventory = inventory;
-    this.turns = turns;
-    this.references = references;
-    this.orders = orders;
-    this.reservation = reservation;
-    this.longestReservation = longestReservation;
-    this.paymentTerm = paymentTerm;
-  }
+  OrderPlacement {}
 
   /**
    * Transaction: mandatory. Its locks last until it ends.
@@ -293,10 +277,6 @@ class OrderPlacement {
       return Deadlines.NEVER;
     }
     return holdsStock ? placedAt.plus(longestReservation) : StoredInstant.now().plus(paymentTerm);
-  }
-
-  Duration longestReservation() {
-    return longestReservation;
   }
 
   /** Null for a line without one. */

@@ -25,7 +25,7 @@ import org.justonce.platform.StrictJson;
  *
  * <p>Transaction: the caller's, which has locked the order.
  */
-public final class ProviderEventErasure {
+public record ProviderEventErasure(Database database) {
 
   /** The nested objects that contain the kept fields, in Justonce's event format and Stripe's. */
   private static final Set<String> CONTAINERS = Set.of("data", "event", "object", "metadata");
@@ -72,12 +72,6 @@ public final class ProviderEventErasure {
       UNION SELECT b.provider, b.back_ref FROM reversal_share s, money_back b WHERE s.order_id = ? AND b.id = s.reversal_id
       UNION SELECT CAST(NULL AS VARCHAR(32)), o.reference FROM customer_order o WHERE o.id = ? AND\s"""
           + REFERENCE_IS_UNIQUE;
-
-  private final Database database;
-
-  public ProviderEventErasure(Database database) {
-    this.database = database;
-  }
 
   /** A provider's id of a payment, checkout or reversal; with a null provider, an order number. */
   private record Reference(String provider, String text) {}

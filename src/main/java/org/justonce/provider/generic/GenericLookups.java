@@ -28,19 +28,11 @@ import org.justonce.provider.ProviderStatusException;
 import org.justonce.provider.WebhookResult;
 
 /** Looks up and cancels payments, and lists refunds, through Justonce's own provider protocol. */
-final class GenericLookups implements ProviderLookups {
+record GenericLookups(ProviderSettings provider, ProviderHttp http) implements ProviderLookups {
 
   private static final int MAX_BODY_BYTES = 1024 * 1024;
   private static final int MAX_REFUNDS = 1000;
   private static final Set<Integer> UNSUPPORTED_STATUSES = Set.of(404, 405, 501);
-
-  private final ProviderSettings provider;
-  private final ProviderHttp http;
-
-  GenericLookups(ProviderSettings provider, ProviderHttp http) {
-    this.provider = provider;
-    this.http = http;
-  }
 
   @Override
   public PaymentLookup lookUpCheckout(String orderId, String paymentId)
