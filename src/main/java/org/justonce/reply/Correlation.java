@@ -5,11 +5,10 @@ import static org.justonce.platform.SharedJson.JSON;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.json.JsonObject;
-import jakarta.json.JsonReader;
-import java.io.StringReader;
 import java.util.Arrays;
 import java.util.HexFormat;
 import org.justonce.application.json.NullableText;
+import org.justonce.application.json.StoredJson;
 import org.justonce.messaging.Delivery;
 import org.justonce.messaging.IdempotentReceiver;
 import org.justonce.messaging.MessageOrigin;
@@ -100,15 +99,13 @@ record Correlation(
   }
 
   static Correlation ofJson(String text) {
-    try (JsonReader reader = JSON.createReader(new StringReader(text))) {
-      JsonObject json = reader.readObject();
-      return new Correlation(
-          json.getString("id", null),
-          json.getBoolean("bytes"),
-          json.getString("secondId", null),
-          json.getString("otherId", null),
-          json.getString("messageId", null));
-    }
+    JsonObject json = StoredJson.parseObject(text);
+    return new Correlation(
+        json.getString("id", null),
+        json.getBoolean("bytes"),
+        json.getString("secondId", null),
+        json.getString("otherId", null),
+        json.getString("messageId", null));
   }
 
   /** Returns the stored form. JSON escapes the characters that a database rejects. */

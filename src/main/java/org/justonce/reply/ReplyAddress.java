@@ -9,8 +9,6 @@ import jakarta.jms.Message;
 import jakarta.jms.Queue;
 import jakarta.jms.TemporaryQueue;
 import jakarta.jms.Topic;
-import jakarta.json.JsonReader;
-import java.io.StringReader;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashMap;
@@ -21,6 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.justonce.application.json.StoredJson;
 import org.justonce.messaging.IdempotentReceiver;
 import org.justonce.messaging.MessageOrigin;
 import org.justonce.messaging.OutgoingMessage;
@@ -121,12 +120,10 @@ record ReplyAddress(String destination, boolean isTopic, Correlation correlation
    * name {@code status} is already a field of orders.
    */
   private static String withStatus(String body, int status) {
-    try (JsonReader reader = JSON.createReader(new StringReader(body))) {
-      return JSON.createObjectBuilder()
-          .add("httpStatus", status)
-          .addAll(JSON.createObjectBuilder(reader.readObject()))
-          .build()
-          .toString();
-    }
+    return JSON.createObjectBuilder()
+        .add("httpStatus", status)
+        .addAll(JSON.createObjectBuilder(StoredJson.parseObject(body)))
+        .build()
+        .toString();
   }
 }

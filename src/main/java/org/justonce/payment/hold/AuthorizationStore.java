@@ -3,12 +3,10 @@ package org.justonce.payment.hold;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.LockModeType;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import org.justonce.payment.PaymentFact;
 import org.justonce.payment.reversal.PaymentReversalFact;
 import org.justonce.platform.Database;
@@ -31,8 +29,7 @@ public record AuthorizationStore(@LayersUnit EntityManager entityManager, Databa
 
   /** The id is the same after a database restore, so a capture keeps its idempotency key. */
   private static String idOf(PaymentFact payment) {
-    String name = payment.provider() + "\n" + payment.providerRef();
-    return UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).toString();
+    return payment.derivedId();
   }
 
   /** Whether the payment's reference is that of a hold, of any order, that was not captured. */
