@@ -147,8 +147,7 @@ public record PaymentResolutionService(
       return Plan.rejected(
           rejection.get(),
           refusal -> {
-            history.attempted(
-                order.id(), fact, arrival, new PaymentResult.Refused(refusal), StoredInstant.now());
+            history.attempted(order.id(), fact, arrival, new PaymentResult.Refused(refusal));
             return new ResolutionResult.Refused(refusal);
           });
     }

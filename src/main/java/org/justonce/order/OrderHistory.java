@@ -24,10 +24,9 @@ public record OrderHistory(@LayersUnit EntityManager entityManager) {
   @Inject
   public OrderHistory {}
 
-  public void attempted(
-      String orderId, PaymentFact fact, Arrival arrival, PaymentResult result, Instant now) {
-    attempted(
-        orderId, fact, arrival, AttemptOutcome.of(result, arrival.door()), reason(result), now);
+  public void attempted(String orderId, PaymentFact fact, Arrival arrival, PaymentResult result) {
+    AttemptOutcome outcome = AttemptOutcome.of(result, arrival.door());
+    attempted(orderId, fact, arrival, outcome, reason(result), StoredInstant.now());
   }
 
   public void attempted(
@@ -50,12 +49,11 @@ public record OrderHistory(@LayersUnit EntityManager entityManager) {
   }
 
   /** An attempt of which nothing but the provider is known for sure. */
-  public void attemptedUnreadably(
-      String orderId, String provider, Arrival arrival, String reason, Instant now) {
+  public void attemptedUnreadably(String orderId, String provider, Arrival arrival, Instant now) {
     entityManager.persist(
         attempt(orderId, arrival, now)
             .withProvider(provider)
-            .withOutcome(AttemptOutcome.UNAPPLIED, reason));
+            .withOutcome(AttemptOutcome.UNAPPLIED, Payment.UNREADABLE_DATA));
   }
 
   void replayed(String orderId, Optional<PaymentFact> fact, Arrival arrival, Instant now) {

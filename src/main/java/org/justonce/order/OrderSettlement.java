@@ -89,7 +89,7 @@ record OrderSettlement(
         explainDiscardedPayment(attempt, caseIfNew);
       }
     }
-    history.attempted(order.id(), fact, arrival, result, StoredInstant.now());
+    history.attempted(order.id(), fact, arrival, result);
     return result;
   }
 

@@ -127,7 +127,7 @@ public record UnappliedPayments(
     payments.insertUnreadable(
         provider, isOtherTenantsAccount(provider, order) ? null : intendedOrderId, arrival, now);
     if (order != null) {
-      history.attemptedUnreadably(order.id(), provider, arrival, Payment.UNREADABLE_DATA, now);
+      history.attemptedUnreadably(order.id(), provider, arrival, now);
     }
   }
 

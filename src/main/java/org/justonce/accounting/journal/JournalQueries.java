@@ -101,7 +101,8 @@ public class JournalQueries {
             .and("entry_number = ?", after.number())
             .firstRow(database, row -> true)
             .isEmpty()) {
-      throw problem(JournalProblem.JOURNAL_CURSOR_LOST);
+      JournalProblem lost = JournalProblem.JOURNAL_CURSOR_LOST;
+      throw new ProblemException(lost, lost.description().explanation());
     }
     long end = head.lastNumber() + 1;
     return new JournalRange(
@@ -114,10 +115,6 @@ public class JournalQueries {
         head.openDay() == null
             ? null
             : Collections.min(List.of(head.openDay().minusDays(1), today)));
-  }
-
-  private static ProblemException problem(JournalProblem type) {
-    return new ProblemException(type, type.description().explanation());
   }
 
   private Optional<Long> firstNumberFrom(LocalDate day) {

@@ -5,8 +5,8 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import org.justonce.platform.AnswerException;
+import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemCatalog;
-import org.justonce.platform.ProblemException;
 import org.justonce.platform.ProblemType;
 
 /** Why a provider's callback is refused. */
@@ -37,11 +37,6 @@ public enum WebhookProblem implements ProblemType {
     return description;
   }
 
-  /** Ends a request with this problem. */
-  ProblemException thrown() {
-    return new ProblemException(this, description.explanation());
-  }
-
   /**
    * Ends a request with {@link #SIGNATURE_INVALID}, in the same words each time, so that it gives
    * no hint.
@@ -49,8 +44,9 @@ public enum WebhookProblem implements ProblemType {
    * <p>Source: RFC 9110, section 15.5.2, which demands a challenge.
    */
   static AnswerException notSigned() {
+    Problem problem = Problem.of(SIGNATURE_INVALID, SIGNATURE_INVALID.description.explanation());
     return new AnswerException(
-        Response.fromResponse(SIGNATURE_INVALID.thrown().problem().toResponse())
+        Response.fromResponse(problem.toResponse())
             .header(HttpHeaders.WWW_AUTHENTICATE, "Webhook-Signature")
             .build());
   }

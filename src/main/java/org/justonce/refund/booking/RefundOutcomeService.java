@@ -160,10 +160,7 @@ public class RefundOutcomeService {
     reversal.ifPresent(reported -> refund.applyResult(reported.toFact(), StoredInstant.now()));
     if (reversal.isEmpty() && status != RefundStatus.PENDING) {
       results.bookResult(
-          refund,
-          receipt,
-          refund.toFact(Change.ofRefundStatus(status), failureCode),
-          Arrival.byNobody());
+          refund, receipt, refund.toFact(Change.ofRefundStatus(status), failureCode));
     } else {
       results.assignReportsAndBook(refund, receipt);
     }

@@ -73,8 +73,7 @@ public record RefundResults(
   }
 
   /** Books the refund's result on its receipt, as the provider's report of it would. */
-  void bookResult(
-      Refund refund, LockedReceipt receipt, PaymentReversalFact result, Arrival arrival) {
+  void bookResult(Refund refund, LockedReceipt receipt, PaymentReversalFact result) {
     Instant now = StoredInstant.now();
     String reversalId = receipt.tryAddReversal(result, now).orElse(null);
     if (reversalId == null) {
@@ -83,7 +82,7 @@ public record RefundResults(
       return;
     }
     refund.applyResult(result, now);
-    bookAdded(refund, receipt, new Report(reversalId, result, arrival));
+    bookAdded(refund, receipt, new Report(reversalId, result, Arrival.byNobody()));
   }
 
   /** Books the reversal that was just added as this refund's result. */
