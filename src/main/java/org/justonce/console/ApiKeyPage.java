@@ -12,7 +12,6 @@ import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.DetailPage;
 import org.justonce.console.page.FormDeeds;
 import org.justonce.console.page.FormFields;
-import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
 import org.justonce.security.ApiKeyService;
 import org.justonce.security.ApiKeyView;
@@ -89,14 +88,12 @@ public class ApiKeyPage extends DetailPage {
               new FormFields().with("overlap", overlap).with("reason", getReason()).document(),
               ConsolePage.operatorName());
       if (!deeds.isKnown(form)) {
-        ConsolePage.showErrorHere(
+        return ConsolePage.showErrorHere(
             "This page has expired. Nothing was changed. Open the page again.");
-        return null;
       }
       return deeds.once(form, () -> rotate(command)).map(this::afterRotation).orElse(null);
     } catch (ProblemException e) {
-      ConsolePage.showErrorHere(e, LABELS);
-      return null;
+      return ConsolePage.showErrorHere(e, LABELS);
     }
   }
 
@@ -106,7 +103,7 @@ public class ApiKeyPage extends DetailPage {
       made.keep(rotated.key().id(), rotated.text());
       return rotated.key().id();
     }
-    ConsolePage.showErrorHere(words(((KeyChange.Refused) change).problem()));
+    ConsolePage.showErrorHere(((KeyChange.Refused) change).problem());
     return null;
   }
 
@@ -124,19 +121,13 @@ public class ApiKeyPage extends DetailPage {
     }
     KeyChange change = changes.revoke(id, getReason(), ConsolePage.operatorName());
     if (change instanceof KeyChange.Refused refused) {
-      ConsolePage.showErrorHere(words(refused.problem()));
-      return null;
+      return ConsolePage.showErrorHere(refused.problem());
     }
     ConsolePage.showSuccess(
         ((KeyChange.Revoked) change).before()
             ? "The key was already disabled. Nothing was changed."
             : "The key is revoked. This node rejects it now, the others within 5 seconds.");
     return "/admin/api-key.xhtml?faces-redirect=true&includeViewParams=true";
-  }
-
-  private static String words(Problem problem) {
-    return "%s. %s Nothing was changed."
-        .formatted(problem.type().description().title(), problem.detail());
   }
 
   /** The name of the form that replaces the key. */

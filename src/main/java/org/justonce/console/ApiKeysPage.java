@@ -111,9 +111,8 @@ public class ApiKeysPage extends PagedList<ApiKeyView> {
       CreateApiKey command = CreateApiKey.read(members().document(), ConsolePage.operatorName());
       Optional<FormDeeds.Done> done = deeds.once(form, () -> create(command));
       if (done.isEmpty()) {
-        ConsolePage.showErrorHere(
+        return ConsolePage.showErrorHere(
             "This page has expired. No key was created. Open the page again.");
-        return null;
       }
       if (done.get().before()) {
         ConsolePage.showSuccess(
@@ -121,8 +120,7 @@ public class ApiKeysPage extends PagedList<ApiKeyView> {
       }
       return ApiKeyPage.place(done.get().result());
     } catch (ProblemException e) {
-      ConsolePage.showErrorHere(e, LABELS);
-      return null;
+      return ConsolePage.showErrorHere(e, LABELS);
     }
   }
 

@@ -85,12 +85,7 @@ public class ConsoleFilter extends HttpFilter {
         return;
       }
       if (KeyHeader.isSafe(request.getMethod()) && request.getParameter(VIEW) != null) {
-        ConsoleAnswer.page(
-            request,
-            response,
-            HttpServletResponse.SC_BAD_REQUEST,
-            "A form cannot be sent as a link",
-            "Nothing was changed. Open the page again and send the form from there.");
+        rejectForm(request, response, 400, "A form cannot be sent as a link");
         return;
       }
       if (isLoginWithoutScripts(request)) {
@@ -158,14 +153,9 @@ public class ConsoleFilter extends HttpFilter {
   private void answer(HttpServletRequest request, HttpServletResponse response, Exception e)
       throws IOException {
     if (isOfABrokenForm(e)) {
-      ConsoleAnswer.page(
-          request,
-          response,
-          HttpServletResponse.SC_BAD_REQUEST,
-          "The form cannot be read",
-          "Nothing was changed. Open the page again and send the form from there.");
+      rejectForm(request, response, 400, "The form cannot be read");
     } else if (isOfAnEndedView(e)) {
-      tooOld(request, response);
+      rejectForm(request, response, 409, "This page has expired");
     } else if (database.classify(e) != StoreFailure.OTHER) {
       ConsoleAnswer.unavailable(request, response);
     } else {
@@ -184,13 +174,14 @@ public class ConsoleFilter extends HttpFilter {
         && request.getParameter(NONCE) == null;
   }
 
-  private static void tooOld(HttpServletRequest request, HttpServletResponse response)
+  private static void rejectForm(
+      HttpServletRequest request, HttpServletResponse response, int status, String title)
       throws IOException {
     ConsoleAnswer.page(
         request,
         response,
-        409,
-        "This page has expired",
+        status,
+        title,
         "Nothing was changed. Open the page again and send the form from there.");
   }
 

@@ -78,10 +78,9 @@ public class SwitchPage extends ReasonForm {
       if (database.classify(e) == StoreFailure.OTHER) {
         throw e;
       }
-      ConsolePage.showErrorHere(
+      return ConsolePage.showErrorHere(
           "The database did not confirm the change. Check the mode below, and set it again if it is"
               + " wrong.");
-      return null;
     }
     return "/admin/fail-fast.xhtml?faces-redirect=true";
   }

@@ -133,8 +133,7 @@ public class DeadLetterActions extends ReasonForm {
       deadLetterCounts.count(); // Refreshes the cached counts.
       return ConsolePage.redirectTo(PageUrls.of("dead-letters", "queue", queue.queue()));
     } catch (ProblemException e) {
-      ConsolePage.showErrorHere(e.problem().detail());
-      return null;
+      return ConsolePage.showErrorHere(e.problem().detail());
     }
   }
 }

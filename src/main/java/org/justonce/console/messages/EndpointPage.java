@@ -104,8 +104,7 @@ public class EndpointPage extends PagedList<Delivery> {
     try {
       auditedEndpoints.setEnabled(id, enabled, getReason(), ConsolePage.operatorName());
     } catch (ProblemException e) {
-      ConsolePage.showErrorHere(e, Map.of());
-      return null;
+      return ConsolePage.showErrorHere(e, Map.of());
     }
     ConsolePage.showSuccess(
         enabled

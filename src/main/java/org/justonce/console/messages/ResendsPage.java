@@ -72,12 +72,11 @@ public class ResendsPage extends PagedList<Resend> {
       if (formDeduplicator
           .once(formToken, () -> auditedActions.resend(command, ConsolePage.operatorName()).id())
           .isEmpty()) {
-        ConsolePage.showErrorHere("This page has expired. Nothing was sent. Open the page again.");
-        return null;
+        return ConsolePage.showErrorHere(
+            "This page has expired. Nothing was sent. Open the page again.");
       }
     } catch (ProblemException e) {
-      ConsolePage.showErrorHere(e, LABELS);
-      return null;
+      return ConsolePage.showErrorHere(e, LABELS);
     }
     ConsolePage.showSuccess("The resend has started. The list below shows its progress.");
     return ConsolePage.redirectTo(

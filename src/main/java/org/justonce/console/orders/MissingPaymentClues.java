@@ -111,14 +111,12 @@ public class MissingPaymentClues {
   }
 
   private Stream<Clue> whereaboutsClue(PaymentView payment, String relation) {
-    String amount =
-        payment.amountMinor() == null
-            ? "A payment"
-            : Amounts.format(payment.amountMinor(), payment.currency());
     return whereabouts.describe(payment, orderPage.getOrder().id()).stream()
         .map(
             fate ->
-                paymentClue("%s arrived %s, and %s.".formatted(amount, relation, fate), payment));
+                paymentClue(
+                    "%s arrived %s, and %s.".formatted(amountOf(payment), relation, fate),
+                    payment));
   }
 
   private Stream<Clue> unappliedPayments() {
@@ -128,11 +126,7 @@ public class MissingPaymentClues {
             payment ->
                 new Clue(
                     "%s arrived for this order, but was not applied: %s."
-                        .formatted(
-                            payment.amountMinor() == null
-                                ? "A payment"
-                                : Amounts.format(payment.amountMinor(), payment.currency()),
-                            unappliedReason(payment)),
+                        .formatted(amountOf(payment), unappliedReason(payment)),
                     "Open the payment",
                     PageUrls.of("payment", "id", payment.id())));
   }
@@ -271,5 +265,11 @@ public class MissingPaymentClues {
 
   private Instant placedAt() {
     return orderPage.getOrder().createdAt();
+  }
+
+  private static String amountOf(PaymentView payment) {
+    return payment.amountMinor() == null
+        ? "A payment"
+        : Amounts.format(payment.amountMinor(), payment.currency());
   }
 }

@@ -84,12 +84,9 @@ public class MoneyForms {
 
   static String showRejection(ProblemException rejection, Map<String, String> labels) {
     Problem problem = rejection.problem();
-    if (problem.errors().isEmpty()) {
-      ConsolePage.showErrorHere(ConsolePage.rejectionMessage(problem.detail()));
-    } else {
-      ConsolePage.showErrorHere(rejection, labels);
-    }
-    return null;
+    return problem.errors().isEmpty()
+        ? ConsolePage.showErrorHere(ConsolePage.rejectionMessage(problem.detail()))
+        : ConsolePage.showErrorHere(rejection, labels);
   }
 
   /** Returns the plan that awaits confirmation, or null. */

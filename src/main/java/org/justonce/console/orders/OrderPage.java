@@ -161,10 +161,9 @@ public class OrderPage extends DetailPage {
       if (e.problem().type() != PaymentProblem.AMOUNT_MISMATCH) {
         return MoneyForms.showRejection(e, RecordForms.LABELS);
       }
-      ConsolePage.showErrorHere(
+      return ConsolePage.showErrorHere(
           "The payment does not match what is due. "
               + ConsolePage.rejectionMessage(e.problem().detail()));
-      return null;
     }
   }
 

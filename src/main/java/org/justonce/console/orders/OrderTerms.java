@@ -77,8 +77,7 @@ public class OrderTerms {
 
   public String capture() {
     if (captureAmount == null || captureAmount.isBlank()) {
-      ConsolePage.showErrorHere("Enter the amount to capture. Nothing was changed.");
-      return null;
+      return ConsolePage.showErrorHere("Enter the amount to capture. Nothing was changed.");
     }
     return runCommand(
         (commands, decision) ->

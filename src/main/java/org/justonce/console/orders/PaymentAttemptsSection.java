@@ -126,8 +126,7 @@ public class PaymentAttemptsSection extends ReasonForm {
   public String end() {
     Matcher nameParts = PROVIDER_AND_NUMBER.matcher(String.valueOf(getSelectedName()));
     if (!nameParts.matches()) {
-      ConsolePage.showErrorHere("Choose an attempt. Nothing was changed.");
-      return null;
+      return ConsolePage.showErrorHere("Choose an attempt. Nothing was changed.");
     }
     if (!ConsolePage.validateReason(getReason())) {
       return null;

@@ -89,8 +89,7 @@ public class RefundForm extends ReasonForm {
 
   public String requestRefund(String orderId) {
     if (orderPage.getOrder() == null) {
-      ConsolePage.showErrorHere("This order does not exist. Nothing was changed.");
-      return null;
+      return ConsolePage.showErrorHere("This order does not exist. Nothing was changed.");
     }
     List<String> returnedSkus = returnedSkus();
     try {
@@ -103,8 +102,7 @@ public class RefundForm extends ReasonForm {
               .withObjects("returnLines", returnedSkus.stream().map(this::returnLine).toList())
               .read(RefundOrder::read);
       if (command.reason() == null) {
-        ConsolePage.showErrorHere("Give a reason. Nothing was changed.");
-        return null;
+        return ConsolePage.showErrorHere("Give a reason. Nothing was changed.");
       }
       return moneyForms.submitOrThrow(
           commands -> commands.refund(orderId, command), result -> showResult(result, command));

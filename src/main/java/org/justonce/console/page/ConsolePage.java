@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredText;
 import org.justonce.spreadsheet.TableFormat;
@@ -57,10 +58,22 @@ public final class ConsolePage {
     addFlashMessage(FacesMessage.SEVERITY_ERROR, text);
   }
 
-  /** Shows an error on the current page only. It does not survive a redirect. */
-  public static void showErrorHere(String text) {
+  /**
+   * Shows an error on the current page only. It does not survive a redirect.
+   *
+   * @return always null, for an action method to return as its outcome
+   */
+  public static String showErrorHere(String text) {
     FacesContext.getCurrentInstance()
         .addMessage(null, new FacesMessage(FacesMessage.SEVERITY_ERROR, text, null));
+    return null;
+  }
+
+  /** Shows why a command was rejected. */
+  public static String showErrorHere(Problem problem) {
+    return showErrorHere(
+        "%s. %s Nothing was changed."
+            .formatted(problem.type().description().title(), problem.detail()));
   }
 
   /**
@@ -68,12 +81,12 @@ public final class ConsolePage {
    *
    * @param labels maps the command's field names to the form's labels
    */
-  public static void showErrorHere(ProblemException invalid, Map<String, String> labels) {
+  public static String showErrorHere(ProblemException invalid, Map<String, String> labels) {
     String fieldErrors =
         invalid.problem().errors().stream()
             .map(error -> label(error.field(), labels) + " " + error.detail())
             .collect(Collectors.joining("; "));
-    showErrorHere(
+    return showErrorHere(
         "%s Nothing was changed."
             .formatted(
                 fieldErrors.isEmpty()

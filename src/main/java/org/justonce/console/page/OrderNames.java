@@ -22,15 +22,7 @@ public class OrderNames {
 
   private final Map<String, Optional<OrderList.Row>> cache = new HashMap<>();
 
-  private OrderList orders;
-
-  /** For the container. */
-  OrderNames() {}
-
-  @Inject
-  OrderNames(OrderList orders) {
-    this.orders = orders;
-  }
+  @Inject private OrderList orders;
 
   /** Whether the operator can open an order with this id. */
   public boolean exists(String id) {

@@ -44,8 +44,7 @@ public class ImportForm implements Serializable {
       copy(in, upload);
     } catch (ProblemException e) {
       deleteUpload();
-      ConsolePage.showErrorHere(e.problem().detail());
-      return null;
+      return ConsolePage.showErrorHere(e.problem().detail());
     }
     return startPreview();
   }
@@ -65,8 +64,7 @@ public class ImportForm implements Serializable {
           imports.begin(new ProductFile(copy, options), true, ConsolePage.operatorName()).id();
       return ConsolePage.redirectTo(ProductImportPage.URL_PREFIX + importId);
     } catch (ProblemException e) {
-      ConsolePage.showErrorHere(e.problem().detail());
-      return null;
+      return ConsolePage.showErrorHere(e.problem().detail());
     }
   }
 

@@ -16,16 +16,8 @@ public class ProductExportPage {
 
   @Inject private ProductExport export;
 
-  public void downloadXlsx() throws IOException {
-    send(TableFormat.XLSX);
-  }
-
-  /** Downloads a CSV file with the number format of the browser's language. */
-  public void downloadCsv() throws IOException {
-    send(TableFormat.CSV);
-  }
-
-  private void send(TableFormat format) throws IOException {
+  /** Sends all products as a file; CSV has the number format of the browser's language. */
+  public void download(TableFormat format) throws IOException {
     Locale language = ConsolePage.language();
     ConsolePage.sendFile(export.write(format, language), format, "products");
   }

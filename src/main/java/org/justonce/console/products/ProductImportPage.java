@@ -100,8 +100,7 @@ public class ProductImportPage {
   /** Uploads the file and redirects to the preview of its changes. */
   public String upload() throws IOException {
     if (file == null || file.getSize() == 0) {
-      ConsolePage.showErrorHere("Choose a file that is not empty.");
-      return null;
+      return ConsolePage.showErrorHere("Choose a file that is not empty.");
     }
     return form.uploadAndPreview(file);
   }

@@ -19,7 +19,6 @@ import org.justonce.catalogue.StockMovement;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.FormFields;
 import org.justonce.console.page.ReasonForm;
-import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
 import org.justonce.refund.request.RefundService;
 
@@ -93,8 +92,7 @@ public class ProductPage extends ReasonForm {
     try {
       return showResult(catalogue.put(form.command(sku)), "The product is saved, and on sale.");
     } catch (ProblemException e) {
-      ConsolePage.showErrorHere(e, ProductForm.LABELS);
-      return null;
+      return ConsolePage.showErrorHere(e, ProductForm.LABELS);
     }
   }
 
@@ -105,7 +103,7 @@ public class ProductPage extends ReasonForm {
 
   private String showResult(ProductResult result, String successMessage) {
     if (result instanceof ProductResult.Rejected rejection) {
-      return showError(rejection.problem());
+      return ConsolePage.showErrorHere(rejection.problem());
     }
     ConsolePage.showSuccess(successMessage);
     return ConsolePage.redirectTo(urlOf(sku));
@@ -125,7 +123,7 @@ public class ProductPage extends ReasonForm {
       MovementResult result = catalogue.moveStock(command, ConsolePage.operatorName());
       if (result instanceof MovementResult.Rejected rejection) {
         fillEditForm();
-        return showError(rejection.problem());
+        return ConsolePage.showErrorHere(rejection.problem());
       }
       ConsolePage.showSuccess(
           result instanceof MovementResult.AlreadyMoved
@@ -134,16 +132,8 @@ public class ProductPage extends ReasonForm {
       return ConsolePage.redirectTo(urlOf(sku));
     } catch (ProblemException e) {
       fillEditForm();
-      ConsolePage.showErrorHere(e, MOVEMENT_LABELS);
-      return null;
+      return ConsolePage.showErrorHere(e, MOVEMENT_LABELS);
     }
-  }
-
-  private static String showError(Problem problem) {
-    ConsolePage.showErrorHere(
-        "%s. %s Nothing was changed."
-            .formatted(problem.type().description().title(), problem.detail()));
-    return null;
   }
 
   public ProductForm getForm() {

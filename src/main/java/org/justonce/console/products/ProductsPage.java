@@ -44,14 +44,13 @@ public class ProductsPage extends PagedList<ProductView> {
     try {
       PutProduct command = form.command(sku);
       if (!catalogue.createIfAbsent(command)) {
-        ConsolePage.showErrorHere("A product with this SKU already exists. Nothing was changed.");
-        return null;
+        return ConsolePage.showErrorHere(
+            "A product with this SKU already exists. Nothing was changed.");
       }
       ConsolePage.showSuccess("The product is created. Now add stock: it has none yet.");
       return ConsolePage.redirectTo(ProductPage.urlOf(sku));
     } catch (ProblemException e) {
-      ConsolePage.showErrorHere(e, ProductForm.LABELS);
-      return null;
+      return ConsolePage.showErrorHere(e, ProductForm.LABELS);
     }
   }
 
