@@ -4,6 +4,7 @@ import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.justonce.application.json.RequestDocument;
+import org.justonce.application.paging.PageRequest;
 import org.justonce.application.paging.PageResponse;
 import org.justonce.application.paging.QueryParameter;
 import org.justonce.application.paging.TextCursor;
@@ -58,15 +60,14 @@ public class ProductResource {
   public Response list(
       @QueryParam("search") String search,
       @QueryParam("withdrawn") String withdrawn,
-      @QueryParam("limit") String limit,
-      @QueryParam("after") String after) {
-    String text = QueryParameter.text("search", search);
-    Boolean isWithdrawn = QueryParameter.truth("withdrawn", withdrawn);
-    int size = PageLimit.read(limit);
-    String cursor = QueryParameter.cursor(after, TextCursor::decode);
-    List<ProductView> found = queries.list(new ProductFilter(text, isWithdrawn), cursor, size + 1);
-    return PageResponse.of(
-        uri, found, size, ProductView::json, last -> TextCursor.encode(last.sku()));
+      @BeanParam PageRequest page) {
+    ProductFilter filter =
+        new ProductFilter(
+            QueryParameter.text("search", search), QueryParameter.truth("withdrawn", withdrawn));
+    return page.respond(
+        limit -> queries.list(filter, page.after(TextCursor::decode), limit),
+        ProductView::json,
+        last -> TextCursor.encode(last.sku()));
   }
 
   /** Responds 200 with the product. Errors: 404. */

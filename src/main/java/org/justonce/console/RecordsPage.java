@@ -6,10 +6,12 @@ import jakarta.inject.Named;
 import java.util.List;
 import org.justonce.admin.api.RecordSearch;
 import org.justonce.application.BusinessTime;
+import org.justonce.application.paging.QueryParameter;
 import org.justonce.console.page.Labels;
 import org.justonce.console.page.ListPage;
 import org.justonce.console.page.PageParameters;
 import org.justonce.idempotency.IdempotencyRecords;
+import org.justonce.idempotency.RecordCursor;
 import org.justonce.idempotency.StoredRecord;
 import org.justonce.security.KeyScopes;
 
@@ -23,15 +25,15 @@ public class RecordsPage extends ListPage<StoredRecord> {
 
   @Override
   protected List<StoredRecord> readRows(String after, int limit) {
-    RecordSearch.Page page =
+    RecordSearch search =
         new RecordSearch(
-                PageParameters.text("tenant"),
-                PageParameters.text("key"),
-                PageParameters.text("state"),
-                after,
-                PAGE_SIZE)
-            .read(scopes);
-    return records.list(page.filter(), page.after(), limit);
+            PageParameters.text("tenant"),
+            PageParameters.text("key"),
+            PageParameters.text("state"),
+            null,
+            null);
+    return records.list(
+        search.filter(scopes), QueryParameter.cursor(after, RecordCursor::decode), limit);
   }
 
   @Override

@@ -40,14 +40,10 @@ public record ApiKeyView(
         .add("tenant", NullableText.of(tenant))
         .add("roles", JSON.createArrayBuilder(roles))
         .add("createdAt", createdAt.toString())
-        .add("disabledAt", NullableText.of(text(disabledAt)))
-        .add("expiresAt", NullableText.of(text(expiresAt)))
+        .add("disabledAt", NullableText.of(disabledAt))
+        .add("expiresAt", NullableText.of(expiresAt))
         .add("seesAllTenants", seesAllTenants())
         .add("createdBy", NullableText.of(createdBy))
         .build();
-  }
-
-  private static String text(Instant instant) {
-    return instant == null ? null : instant.toString();
   }
 }

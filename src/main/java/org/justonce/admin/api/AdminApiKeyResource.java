@@ -8,6 +8,7 @@ import jakarta.inject.Inject;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
@@ -20,20 +21,17 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
-import java.util.List;
 import org.justonce.admin.AuditedApiKeys;
 import org.justonce.admin.CreateApiKey;
 import org.justonce.admin.RotateApiKey;
 import org.justonce.application.TenantScope;
 import org.justonce.application.json.RequestDocument;
 import org.justonce.application.paging.ListCursor;
-import org.justonce.application.paging.PageResponse;
+import org.justonce.application.paging.PageRequest;
 import org.justonce.application.paging.QueryParameter;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.idempotency.ShownOnce;
 import org.justonce.platform.CommonProblem;
-import org.justonce.platform.PageLimit;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredText;
 import org.justonce.security.ApiKeyProblem;
@@ -59,30 +57,25 @@ public class AdminApiKeyResource {
   @Inject private AuditedApiKeys changes;
 
   @Context private HttpServletRequest request;
-  @Context private UriInfo uri;
 
   /** 200 with a page of keys, newest first; the Link header leads to the next page; 400. */
   @GET
   public Response list(
       @QueryParam("client") String client,
       @QueryParam("tenant") String tenant,
-      @QueryParam("limit") String limit,
-      @QueryParam("after") String after) {
-    int size = PageLimit.read(limit);
-    String ofClient = QueryParameter.text("client", client);
-    String ofTenant = QueryParameter.text("tenant", tenant);
-    ListCursor cursor = QueryParameter.cursor(after, ListCursor::decode);
-    List<ApiKeyView> found =
-        keys.list(
-            ofClient,
-            TenantScope.ofFilter(ofTenant),
-            cursor == null ? null : cursor.createdAt(),
-            cursor == null ? null : cursor.id(),
-            size + 1);
-    return PageResponse.of(
-        uri,
-        found,
-        size,
+      @BeanParam PageRequest page) {
+    return page.respond(
+        limit -> {
+          String ofClient = QueryParameter.text("client", client);
+          TenantScope ofTenant = TenantScope.ofFilter(QueryParameter.text("tenant", tenant));
+          ListCursor cursor = page.after(ListCursor::decode);
+          return keys.list(
+              ofClient,
+              ofTenant,
+              cursor == null ? null : cursor.createdAt(),
+              cursor == null ? null : cursor.id(),
+              limit);
+        },
         ApiKeyView::json,
         last -> new ListCursor(last.createdAt(), last.id()).encode());
   }

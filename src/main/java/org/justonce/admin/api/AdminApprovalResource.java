@@ -3,6 +3,7 @@ package org.justonce.admin.api;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -10,10 +11,8 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
 import org.justonce.accounting.ownership.TenantTable;
 import org.justonce.admin.Reason;
 import org.justonce.admin.approval.Approval;
@@ -21,8 +20,9 @@ import org.justonce.admin.approval.ApprovalProblem;
 import org.justonce.admin.approval.ApprovalStore;
 import org.justonce.admin.approval.Approvals;
 import org.justonce.application.json.RequestDocument;
-import org.justonce.application.paging.ListParameters;
-import org.justonce.application.paging.PageResponse;
+import org.justonce.application.paging.ListCursor;
+import org.justonce.application.paging.PageRequest;
+import org.justonce.application.paging.QueryParameter;
 import org.justonce.application.paging.TimeSlice;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.platform.Problem;
@@ -38,7 +38,6 @@ import org.justonce.security.Roles;
 public class AdminApprovalResource {
   @Inject private ApprovalStore store;
   @Inject private Approvals approvals;
-  @Context private UriInfo uri;
 
   /** Builds the 202 response to a command that awaits approval. */
   static Response approvalPending(Approval approval) {
@@ -48,20 +47,15 @@ public class AdminApprovalResource {
   /** Responds 200 with a page of approval requests, oldest first. Errors: 400. */
   @GET
   @RolesAllowed({Roles.VIEWER, Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
-  public Response list(
-      @QueryParam("status") String status,
-      @QueryParam("limit") String limit,
-      @QueryParam("after") String after) {
-    ListParameters<Approval.Status> page =
-        ListParameters.read(Approval.Status.class, status, limit, after);
-    return PageResponse.of(
-        uri,
-        store.page(
-            CurrentCaller.scope(),
-            page.status(),
-            TimeSlice.oldestFirst(page.after()),
-            page.limit() + 1),
-        page.limit(),
+  public Response list(@QueryParam("status") String status, @BeanParam PageRequest page) {
+    Approval.Status wanted = QueryParameter.name("status", status, Approval.Status.class);
+    return page.respond(
+        limit ->
+            store.page(
+                CurrentCaller.scope(),
+                wanted,
+                TimeSlice.oldestFirst(page.after(ListCursor::decode)),
+                limit),
         Approval::json,
         last -> last.cursor().encode());
   }

@@ -6,6 +6,7 @@ import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -15,16 +16,13 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
-import java.util.List;
 import org.justonce.admin.AuditedRedrives;
 import org.justonce.admin.ConsumedQueues;
 import org.justonce.admin.Reason;
-import org.justonce.application.paging.PageResponse;
+import org.justonce.application.paging.PageRequest;
 import org.justonce.application.paging.QueryParameter;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.messaging.ConsumedQueue;
-import org.justonce.messaging.DeadLetter;
 import org.justonce.messaging.DeadLetterId;
 import org.justonce.messaging.DeadLetters;
 import org.justonce.messaging.MessagingProblem;
@@ -54,24 +52,22 @@ public class AdminDeadLetterResource {
   @Inject private AuditedRedrives redrives;
 
   @Context private HttpServletRequest request;
-  @Context private UriInfo uri;
 
   /** 200 with a page, what died first first; the Link header leads to the next page; 400, 503. */
   @GET
   public Response list(
       @QueryParam("queue") String queue,
       @QueryParam("messageId") String messageId,
-      @QueryParam("limit") String limit,
-      @QueryParam("after") String after) {
-    int size = PageLimit.read(limit);
-    List<DeadLetter> found =
-        letters.list(
-            ConsumedQueues.named(queue),
-            QueryParameter.text("messageId", messageId),
-            QueryParameter.cursor(after, DeadLetterId::decode),
-            size + 1);
-    return PageResponse.of(
-        uri, found, size, DeadLetterView::json, last -> last.message().id().encode());
+      @BeanParam PageRequest page) {
+    return page.respond(
+        limit ->
+            letters.list(
+                ConsumedQueues.named(queue),
+                QueryParameter.text("messageId", messageId),
+                page.after(DeadLetterId::decode),
+                limit),
+        DeadLetterView::json,
+        last -> last.message().id().encode());
   }
 
   /** 200 with the dead letter and more of its text; 404, 503. */

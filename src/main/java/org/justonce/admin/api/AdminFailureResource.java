@@ -6,17 +6,19 @@ import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObject;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
 import org.justonce.application.json.NullableText;
-import org.justonce.application.paging.PageResponse;
+import org.justonce.application.paging.PageRequest;
+import org.justonce.application.paging.QueryParameter;
 import org.justonce.messaging.FailedMessage;
+import org.justonce.messaging.MessageCursor;
+import org.justonce.messaging.MessageFilter;
 import org.justonce.messaging.MessageQueries;
 import org.justonce.security.Roles;
 
@@ -29,8 +31,6 @@ public class AdminFailureResource {
 
   @Inject private MessageQueries messages;
 
-  @Context private UriInfo uri;
-
   /** 200 with a page, what failed last first; the Link header leads to the next page; 400. */
   @GET
   public Response list(
@@ -38,15 +38,16 @@ public class AdminFailureResource {
       @QueryParam("messageId") String messageId,
       @QueryParam("failedAfter") String failedAfter,
       @QueryParam("failedBefore") String failedBefore,
-      @QueryParam("limit") String limit,
-      @QueryParam("after") String after) {
-    MessageSearch search =
-        new MessageSearch("failed", consumer, messageId, failedAfter, failedBefore, limit, after);
-    MessageSearch.Page page = search.read();
-    return PageResponse.of(
-        uri,
-        messages.failed(page.filter(), page.after(), page.limit() + 1),
-        page.limit(),
+      @BeanParam PageRequest page) {
+    MessageFilter filter =
+        new MessageFilter(
+            QueryParameter.text("consumer", consumer),
+            QueryParameter.text("messageId", messageId),
+            QueryParameter.instant("failedAfter", failedAfter),
+            QueryParameter.instant("failedBefore", failedBefore));
+    MessageCursor after = page.after(MessageCursor::decode);
+    return page.respond(
+        limit -> messages.failed(filter, after, limit),
         AdminFailureResource::json,
         last -> last.cursor().encode());
   }

@@ -6,15 +6,17 @@ import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObject;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
-import org.justonce.application.paging.PageResponse;
+import org.justonce.application.paging.PageRequest;
+import org.justonce.application.paging.QueryParameter;
+import org.justonce.messaging.MessageCursor;
+import org.justonce.messaging.MessageFilter;
 import org.justonce.messaging.MessageQueries;
 import org.justonce.messaging.TakenMessage;
 import org.justonce.security.Roles;
@@ -28,8 +30,6 @@ public class AdminInboxResource {
 
   @Inject private MessageQueries messages;
 
-  @Context private UriInfo uri;
-
   /** 200 with a page, the newest first; the Link header leads to the next page; 400. */
   @GET
   public Response list(
@@ -37,16 +37,16 @@ public class AdminInboxResource {
       @QueryParam("messageId") String messageId,
       @QueryParam("receivedAfter") String receivedAfter,
       @QueryParam("receivedBefore") String receivedBefore,
-      @QueryParam("limit") String limit,
-      @QueryParam("after") String after) {
-    MessageSearch search =
-        new MessageSearch(
-            "received", consumer, messageId, receivedAfter, receivedBefore, limit, after);
-    MessageSearch.Page page = search.read();
-    return PageResponse.of(
-        uri,
-        messages.taken(page.filter(), page.after(), page.limit() + 1),
-        page.limit(),
+      @BeanParam PageRequest page) {
+    MessageFilter filter =
+        new MessageFilter(
+            QueryParameter.text("consumer", consumer),
+            QueryParameter.text("messageId", messageId),
+            QueryParameter.instant("receivedAfter", receivedAfter),
+            QueryParameter.instant("receivedBefore", receivedBefore));
+    MessageCursor after = page.after(MessageCursor::decode);
+    return page.respond(
+        limit -> messages.taken(filter, after, limit),
         AdminInboxResource::json,
         last -> last.cursor().encode());
   }

@@ -7,16 +7,15 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.util.List;
@@ -32,10 +31,9 @@ import org.justonce.application.TenantScope;
 import org.justonce.application.http.FileResponse;
 import org.justonce.application.http.PreferredLanguage;
 import org.justonce.application.paging.ListCursor;
-import org.justonce.application.paging.PageResponse;
+import org.justonce.application.paging.PageRequest;
 import org.justonce.application.paging.QueryParameter;
 import org.justonce.platform.CommonProblem;
-import org.justonce.platform.PageLimit;
 import org.justonce.platform.ProblemException;
 import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
@@ -53,8 +51,6 @@ public class AdminMoneyResource {
 
   @Inject private ReconciliationReport report;
   @Inject private ReconciliationExport exporter;
-
-  @Context private UriInfo uri;
 
   /** Responds 200 with the totals of each day, newest first. Errors: 400. */
   @GET
@@ -131,20 +127,17 @@ public class AdminMoneyResource {
       @QueryParam("provider") String provider,
       @QueryParam("currency") String currency,
       @QueryParam("tenant") String tenant,
-      @QueryParam("limit") String limit,
-      @QueryParam("after") String after) {
+      @BeanParam PageRequest page) {
     LocalDate date = QueryParameter.day("day", day);
-    int size = PageLimit.read(limit);
-    return PageResponse.of(
-        uri,
-        report.movementsOfDay(
-            scope(tenant),
-            date,
-            QueryParameter.text("provider", provider),
-            QueryParameter.text("currency", currency),
-            QueryParameter.cursor(after, ListCursor::decode),
-            size + 1),
-        size,
+    return page.respond(
+        limit ->
+            report.movementsOfDay(
+                scope(tenant),
+                date,
+                QueryParameter.text("provider", provider),
+                QueryParameter.text("currency", currency),
+                page.after(ListCursor::decode),
+                limit),
         MoneyMovement::json,
         last -> last.cursor().encode());
   }

@@ -13,18 +13,19 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
-import java.util.List;
 import java.util.Optional;
 import org.justonce.admin.AuditedOutbox;
 import org.justonce.admin.Reason;
 import org.justonce.application.json.NullableText;
 import org.justonce.application.json.RequestDocument;
-import org.justonce.application.paging.PageResponse;
+import org.justonce.application.paging.PageRequest;
+import org.justonce.application.paging.QueryParameter;
 import org.justonce.idempotency.Idempotent;
+import org.justonce.messaging.EventFilter;
 import org.justonce.messaging.EventParking.Parking;
 import org.justonce.messaging.EventParking.Retry;
 import org.justonce.messaging.MessagingProblem;
@@ -45,15 +46,23 @@ public class AdminOutboxResource {
   @Inject private AuditedOutbox changes;
 
   @Context private HttpServletRequest request;
-  @Context private UriInfo uri;
 
   /** 200 with a page of events; the Link header leads to the next page; 400. */
   @GET
-  public Response list(@BeanParam OutboxSearch search) {
-    OutboxSearch.Page page = search.read();
-    List<StoredEvent> found =
-        events.listByTime(page.filter(), page.order(), page.after(), page.limit() + 1);
-    return PageResponse.of(uri, found, page.limit(), OutboxEventView::json, StoredEvent::id);
+  public Response list(
+      @QueryParam("state") String state,
+      @QueryParam("stream") String stream,
+      @QueryParam("type") String type,
+      @QueryParam("order") String order,
+      @BeanParam PageRequest page) {
+    OutboxSearch search = new OutboxSearch(state, stream, type, order);
+    OutboxEvents.Order sortOrder = search.sortOrder();
+    EventFilter filter = search.filter();
+    String after = page.after(QueryParameter::idCursor);
+    return page.respond(
+        limit -> events.listByTime(filter, sortOrder, after, limit),
+        OutboxEventView::json,
+        StoredEvent::id);
   }
 
   /** 200 with the event, and the size and hash of its body; 404. */

@@ -6,6 +6,7 @@ import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -16,8 +17,6 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
-import java.util.List;
 import org.justonce.accounting.ownership.TenantTable;
 import org.justonce.admin.MarkOrderPaid;
 import org.justonce.admin.Reason;
@@ -25,8 +24,9 @@ import org.justonce.admin.ResolvePayment;
 import org.justonce.admin.VisibleReceipts;
 import org.justonce.admin.approval.DualControl;
 import org.justonce.application.json.RequestDocument;
-import org.justonce.application.paging.ListParameters;
-import org.justonce.application.paging.PageResponse;
+import org.justonce.application.paging.ListCursor;
+import org.justonce.application.paging.PageRequest;
+import org.justonce.application.paging.QueryParameter;
 import org.justonce.correction.Correction;
 import org.justonce.correction.ResolutionResult;
 import org.justonce.idempotency.Idempotent;
@@ -56,22 +56,18 @@ public class AdminPaymentResource {
   @Inject private VisibleReceipts receipts;
 
   @Context private HttpServletRequest request;
-  @Context private UriInfo uri;
 
   /** 200 with a page of payments, oldest first; the Link header leads to the next page. */
   @GET
   @RolesAllowed({Roles.VIEWER, Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
-  public Response list(
-      @QueryParam("status") String status,
-      @QueryParam("limit") String limit,
-      @QueryParam("after") String after) {
-    ListParameters<Payment.Status> page =
-        ListParameters.read(Payment.Status.class, status, limit, after);
-    List<PaymentView> found =
-        paymentList.oldestFirst(
-            CurrentCaller.scope(), page.status(), page.after(), page.limit() + 1);
-    return PageResponse.of(
-        uri, found, page.limit(), PaymentView::json, last -> last.cursor().encode());
+  public Response list(@QueryParam("status") String status, @BeanParam PageRequest page) {
+    Payment.Status wanted = QueryParameter.name("status", status, Payment.Status.class);
+    return page.respond(
+        limit ->
+            paymentList.oldestFirst(
+                CurrentCaller.scope(), wanted, page.after(ListCursor::decode), limit),
+        PaymentView::json,
+        last -> last.cursor().encode());
   }
 
   /** Records a payment without an order. Responds 201, 200 for a repeat, or 202; 409, 422. */

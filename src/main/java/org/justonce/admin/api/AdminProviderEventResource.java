@@ -3,19 +3,17 @@ package org.justonce.admin.api;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
 import org.justonce.application.paging.ListCursor;
-import org.justonce.application.paging.PageResponse;
+import org.justonce.application.paging.PageRequest;
 import org.justonce.application.paging.QueryParameter;
-import org.justonce.platform.PageLimit;
 import org.justonce.platform.Problem;
 import org.justonce.provider.ProviderEvent;
 import org.justonce.provider.ProviderEventStore;
@@ -31,23 +29,16 @@ public class AdminProviderEventResource {
 
   @Inject private ProviderEventStore events;
 
-  @Context private UriInfo uri;
-
   /** Responds 200 with a page of events, most recently received first. Errors: 400. */
   @GET
-  public Response list(
-      @QueryParam("provider") String provider,
-      @QueryParam("limit") String limit,
-      @QueryParam("after") String after) {
-    int size = PageLimit.read(limit);
-    return PageResponse.of(
-        uri,
-        events.list(
-            QueryParameter.text("provider", provider),
-            null,
-            QueryParameter.cursor(after, ListCursor::decode),
-            size + 1),
-        size,
+  public Response list(@QueryParam("provider") String provider, @BeanParam PageRequest page) {
+    return page.respond(
+        limit ->
+            events.list(
+                QueryParameter.text("provider", provider),
+                null,
+                page.after(ListCursor::decode),
+                limit),
         ProviderEvent::json,
         last -> last.cursor().encode());
   }

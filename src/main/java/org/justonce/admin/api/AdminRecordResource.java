@@ -13,21 +13,22 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
-import java.util.List;
 import java.util.Optional;
 import org.justonce.admin.AuditedRecords;
 import org.justonce.admin.Reason;
 import org.justonce.admin.ReleaseRecord;
 import org.justonce.application.json.RequestDocument;
-import org.justonce.application.paging.PageResponse;
+import org.justonce.application.paging.PageRequest;
 import org.justonce.idempotency.IdempotencyRecords;
 import org.justonce.idempotency.IdempotencyRecords.Expiry;
 import org.justonce.idempotency.IdempotencyRecords.Release;
 import org.justonce.idempotency.Idempotent;
+import org.justonce.idempotency.RecordCursor;
+import org.justonce.idempotency.RecordFilter;
 import org.justonce.idempotency.RecordId;
 import org.justonce.idempotency.StoredRecord;
 import org.justonce.platform.Problem;
@@ -46,15 +47,23 @@ public class AdminRecordResource {
   @Inject private KeyScopes scopes;
 
   @Context private HttpServletRequest request;
-  @Context private UriInfo uri;
 
   /** 200 with a page of records, the newest first; the Link header leads to the next page; 400. */
   @GET
-  public Response list(@BeanParam RecordSearch search) {
-    RecordSearch.Page page = search.read(scopes);
-    List<StoredRecord> found = records.list(page.filter(), page.after(), page.limit() + 1);
-    return PageResponse.of(
-        uri, found, page.limit(), RecordView::json, last -> last.cursor().encode());
+  public Response list(
+      @QueryParam("tenant") String tenant,
+      @QueryParam("key") String key,
+      @QueryParam("state") String state,
+      @QueryParam("createdAfter") String createdAfter,
+      @QueryParam("createdBefore") String createdBefore,
+      @BeanParam PageRequest page) {
+    RecordFilter filter =
+        new RecordSearch(tenant, key, state, createdAfter, createdBefore).filter(scopes);
+    RecordCursor after = page.after(RecordCursor::decode);
+    return page.respond(
+        limit -> records.list(filter, after, limit),
+        RecordView::json,
+        last -> last.cursor().encode());
   }
 
   /** 200 with the record, and the hash of its answer's body; 404. */

@@ -4,6 +4,7 @@ import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -14,14 +15,13 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
-import java.util.List;
 import org.justonce.accounting.ownership.TenantTable;
 import org.justonce.admin.DecideRefund;
 import org.justonce.admin.approval.DualControl;
 import org.justonce.application.json.RequestDocument;
-import org.justonce.application.paging.ListParameters;
-import org.justonce.application.paging.PageResponse;
+import org.justonce.application.paging.ListCursor;
+import org.justonce.application.paging.PageRequest;
+import org.justonce.application.paging.QueryParameter;
 import org.justonce.application.paging.TimeSlice;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.payment.reversal.RefundStatus;
@@ -43,25 +43,21 @@ public class AdminRefundResource {
   @Inject private DualControl dualControl;
 
   @Context private HttpServletRequest request;
-  @Context private UriInfo uri;
 
   /** Responds 200 with a page of refunds, oldest first. */
   @GET
   @RolesAllowed({Roles.VIEWER, Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
-  public Response list(
-      @QueryParam("status") String status,
-      @QueryParam("limit") String limit,
-      @QueryParam("after") String after) {
-    ListParameters<RefundStatus> page =
-        ListParameters.read(RefundStatus.class, status, limit, after);
-    List<RefundView> found =
-        refunds.list(
-            CurrentCaller.scope(),
-            page.status(),
-            TimeSlice.oldestFirst(page.after()),
-            page.limit() + 1);
-    return PageResponse.of(
-        uri, found, page.limit(), RefundView::jsonForOperators, last -> last.cursor().encode());
+  public Response list(@QueryParam("status") String status, @BeanParam PageRequest page) {
+    RefundStatus wanted = QueryParameter.name("status", status, RefundStatus.class);
+    return page.respond(
+        limit ->
+            refunds.list(
+                CurrentCaller.scope(),
+                wanted,
+                TimeSlice.oldestFirst(page.after(ListCursor::decode)),
+                limit),
+        RefundView::jsonForOperators,
+        last -> last.cursor().encode());
   }
 
   /**

@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Function;
 import org.justonce.platform.CommonProblem;
+import org.justonce.platform.Identifiers;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredInstant;
 import org.justonce.platform.StoredText;
@@ -147,6 +148,11 @@ public final class QueryParameter {
     return decode
         .apply(text)
         .orElseThrow(() -> invalid("'after' must come from the Link header of this list."));
+  }
+
+  /** Decodes a cursor that is the id of the last item. */
+  public static Optional<String> idCursor(String text) {
+    return Optional.of(text).filter(Identifiers::isWellFormed);
   }
 
   private static String trimmedOrNull(String value) {

@@ -4,12 +4,12 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import org.justonce.admin.api.OutboxSearch;
 import org.justonce.application.BusinessTime;
 import org.justonce.application.TenantScope;
+import org.justonce.application.paging.QueryParameter;
 import org.justonce.console.page.Labels;
 import org.justonce.console.page.ListPage;
 import org.justonce.console.page.OrderNames;
@@ -27,18 +27,16 @@ public class OutboxPage extends ListPage<StoredEvent> {
 
   @Override
   protected List<StoredEvent> readRows(String after, int limit) {
-    String sortOrder =
-        Objects.requireNonNullElse(PageParameters.text("sort"), OutboxEvents.Order.NEWEST.name());
-    OutboxSearch.Page page =
+    String sort = PageParameters.text("sort");
+    OutboxSearch search =
         new OutboxSearch(
-                PageParameters.text("state"),
-                orderNames.idOf(PageParameters.text("stream"), TenantScope.ALL),
-                PageParameters.text("type"),
-                sortOrder,
-                after,
-                PAGE_SIZE)
-            .read();
-    return events.listByTime(page.filter(), page.order(), page.after(), limit);
+            PageParameters.text("state"),
+            orderNames.idOf(PageParameters.text("stream"), TenantScope.ALL),
+            PageParameters.text("type"),
+            sort);
+    OutboxEvents.Order sortOrder = search.sortOrder();
+    return events.listByTime(
+        search.filter(), sortOrder, QueryParameter.cursor(after, QueryParameter::idCursor), limit);
   }
 
   @Override
