@@ -10,11 +10,9 @@ import org.justonce.platform.StoredText;
  *
  * @param owner the run, as the record names it
  */
-public record ReleaseRecord(String owner, String reason) {
-
-  private record Members(
-      @NotNull @Size(min = 1, max = 36) @StoredText String owner,
-      @NotNull @Size(min = 1, max = 1024) @StoredText String reason) {}
+public record ReleaseRecord(
+    @NotNull @Size(min = 1, max = 36) @StoredText String owner,
+    @NotNull @Size(min = 1, max = 1024) @StoredText String reason) {
 
   /**
    * Reads the command.
@@ -22,10 +20,10 @@ public record ReleaseRecord(String owner, String reason) {
    * @throws org.justonce.platform.ProblemException 422 {@code validation-failed}
    */
   public static ReleaseRecord read(RequestDocument document) {
-    Members members = new Members(document.text("owner"), document.text("reason"));
-    document.check(members);
+    ReleaseRecord command = new ReleaseRecord(document.text("owner"), document.text("reason"));
+    document.check(command);
     document.refuseUnknownMembers();
     document.throwIfInvalid();
-    return new ReleaseRecord(members.owner(), members.reason());
+    return command;
   }
 }

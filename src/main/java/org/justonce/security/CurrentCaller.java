@@ -47,6 +47,11 @@ public final class CurrentCaller {
     return find().orElseThrow(() -> new IllegalStateException("nobody is logged in"));
   }
 
+  /** Returns the name of the caller, as the audit log has it. */
+  public static String name() {
+    return get().name();
+  }
+
   /** The tenants that the current caller may see. */
   public static TenantScope scope() {
     return get().scope();

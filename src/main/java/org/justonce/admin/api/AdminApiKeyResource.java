@@ -37,6 +37,7 @@ import org.justonce.platform.StoredText;
 import org.justonce.security.ApiKeyProblem;
 import org.justonce.security.ApiKeyService;
 import org.justonce.security.ApiKeyView;
+import org.justonce.security.CurrentCaller;
 import org.justonce.security.IssuedKey;
 import org.justonce.security.KeyChange;
 import org.justonce.security.Roles;
@@ -80,22 +81,6 @@ public class AdminApiKeyResource {
         last -> new ListCursor(last.createdAt(), last.id()).encode());
   }
 
-  private static String readText(String name, String parameter) {
-    if (parameter == null || parameter.isEmpty()) {
-      return null;
-    }
-    if (!StoredText.FORM.matcher(parameter).matches()) {
-      throw new ProblemException(
-          CommonProblem.INVALID_PARAMETER,
-          "'" + name + "' must not contain control characters, nor start or end with a space.");
-    }
-    return parameter;
-  }
-
-  private String path() {
-    return request.getContextPath() + "/api/v1/admin/api-keys";
-  }
-
   /** 200 with the key, but for its text, which nobody has; 404. */
   @GET
   @Path("{id}")
@@ -110,7 +95,7 @@ public class AdminApiKeyResource {
   @Idempotent
   @Consumes(MediaType.APPLICATION_JSON)
   public Response create(RequestDocument body) {
-    IssuedKey issued = changes.create(CreateApiKey.read(body, operator()));
+    IssuedKey issued = changes.create(CreateApiKey.read(body, CurrentCaller.name()));
     return created(issued.key(), issued.text(), JSON.createObjectBuilder(issued.key().json()));
   }
 
@@ -122,7 +107,7 @@ public class AdminApiKeyResource {
   @Idempotent
   @Consumes(MediaType.APPLICATION_JSON)
   public Response rotate(@PathParam("id") String id, RequestDocument body) {
-    KeyChange change = changes.rotate(id, RotateApiKey.read(body, operator()));
+    KeyChange change = changes.rotate(id, RotateApiKey.read(body, CurrentCaller.name()));
     if (change instanceof KeyChange.Rotated rotated) {
       return created(
           rotated.key(),
@@ -136,7 +121,8 @@ public class AdminApiKeyResource {
   private Response created(ApiKeyView key, String text, JsonObjectBuilder answer) {
     JsonObject withText = answer.add(KEY, text).build();
     return Response.status(Response.Status.CREATED)
-        .header(HttpHeaders.LOCATION, path() + "/" + key.id())
+        .header(
+            HttpHeaders.LOCATION, request.getContextPath() + "/api/v1/admin/api-keys/" + key.id())
         .entity(ShownOnce.of(withText, KEY))
         .build();
   }
@@ -149,16 +135,23 @@ public class AdminApiKeyResource {
   @DELETE
   @Path("{id}")
   public Response revoke(@PathParam("id") String id, @QueryParam("reason") String reason) {
-    KeyChange change = changes.revoke(id, readReason(reason), operator());
+    KeyChange change = changes.revoke(id, readReason(reason), CurrentCaller.name());
     if (change instanceof KeyChange.Revoked revoked) {
       return Response.ok(revoked.key().json()).build();
     }
     return refused(change);
   }
 
-  private static String readReason(String parameter) {
-    String reason = readText("reason", parameter);
-    if (reason != null && reason.length() > LONGEST_REASON) {
+  private static String readReason(String reason) {
+    if (reason == null || reason.isEmpty()) {
+      return null;
+    }
+    if (!StoredText.FORM.matcher(reason).matches()) {
+      throw new ProblemException(
+          CommonProblem.INVALID_PARAMETER,
+          "'reason' must not contain control characters, nor start or end with a space.");
+    }
+    if (reason.length() > LONGEST_REASON) {
       throw new ProblemException(
           CommonProblem.INVALID_PARAMETER,
           "'reason' must have at most " + LONGEST_REASON + " characters.");
@@ -168,9 +161,5 @@ public class AdminApiKeyResource {
 
   private static Response refused(KeyChange change) {
     return ((KeyChange.Refused) change).problem().toResponse();
-  }
-
-  private String operator() {
-    return request.getUserPrincipal().getName();
   }
 }

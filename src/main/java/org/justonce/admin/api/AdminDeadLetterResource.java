@@ -5,7 +5,6 @@ import static org.justonce.platform.SharedJson.JSON;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -13,7 +12,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.justonce.admin.AuditedRedrives;
@@ -29,6 +27,7 @@ import org.justonce.messaging.MessagingProblem;
 import org.justonce.messaging.Redrive;
 import org.justonce.platform.PageLimit;
 import org.justonce.platform.Problem;
+import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
 
 /**
@@ -50,8 +49,6 @@ public class AdminDeadLetterResource {
 
   @Inject private DeadLetters letters;
   @Inject private AuditedRedrives redrives;
-
-  @Context private HttpServletRequest request;
 
   /** 200 with a page, what died first first; the Link header leads to the next page; 400, 503. */
   @GET
@@ -92,7 +89,8 @@ public class AdminDeadLetterResource {
     if (name == null) {
       return notFound();
     }
-    Redrive outcome = redrives.redrive(ConsumedQueues.named(queue), name, reason, operator());
+    Redrive outcome =
+        redrives.redrive(ConsumedQueues.named(queue), name, reason, CurrentCaller.name());
     if (outcome == Redrive.UNKNOWN) {
       return notFound();
     }
@@ -113,17 +111,13 @@ public class AdminDeadLetterResource {
     int most = PageLimit.read(limit);
     Redrive.OfMany done =
         redrives.redriveAll(
-            ConsumedQueues.named(queue), most, Reason.readOptional(body), operator());
+            ConsumedQueues.named(queue), most, Reason.readOptional(body), CurrentCaller.name());
     return Response.ok(
             JSON.createObjectBuilder()
                 .add("redriven", done.redriven())
                 .add("more", done.more())
                 .build())
         .build();
-  }
-
-  private String operator() {
-    return request.getUserPrincipal().getName();
   }
 
   private static Response notFound() {

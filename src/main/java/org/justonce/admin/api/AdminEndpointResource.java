@@ -3,7 +3,6 @@ package org.justonce.admin.api;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
@@ -12,7 +11,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.justonce.admin.AuditedEndpoints;
@@ -24,6 +22,7 @@ import org.justonce.endpoint.EndpointLists;
 import org.justonce.endpoint.EndpointQueries;
 import org.justonce.endpoint.PageQuery;
 import org.justonce.idempotency.Idempotent;
+import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
 
 /** Lists, inspects, enables and disables the webhook endpoints of all tenants. */
@@ -36,8 +35,6 @@ public class AdminEndpointResource {
   @Inject private EndpointQueries queries;
   @Inject private EndpointLists listResponses;
   @Inject private AuditedEndpoints endpoints;
-
-  @Context private HttpServletRequest request;
 
   /** Responds 200 with a page of endpoints, newest first. Errors: 400. */
   @GET
@@ -64,8 +61,7 @@ public class AdminEndpointResource {
   public Response setEnabled(@PathParam("id") String id, RequestDocument body) {
     boolean enabled = body.truth("enabled");
     String reason = Reason.read(body).reason();
-    return Response.ok(
-            endpoints.setEnabled(id, enabled, reason, request.getUserPrincipal().getName()).json())
+    return Response.ok(endpoints.setEnabled(id, enabled, reason, CurrentCaller.name()).json())
         .build();
   }
 

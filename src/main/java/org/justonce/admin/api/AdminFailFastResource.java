@@ -3,19 +3,18 @@ package org.justonce.admin.api;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.justonce.admin.FailFastService;
 import org.justonce.admin.SetFailFast;
 import org.justonce.application.json.RequestDocument;
 import org.justonce.idempotency.FailFastSwitch;
+import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
 
 /**
@@ -31,24 +30,18 @@ public class AdminFailFastResource {
   @Inject private FailFastSwitch failFast;
   @Inject private FailFastService service;
 
-  @Context private HttpServletRequest request;
-
   /** 200 with what is set, and what this node does. */
   @GET
   public Response read() {
-    return answer();
+    return Response.ok(FailFastView.json(failFast)).build();
   }
 
   /** 200 with what is set now; it holds here when the answer leaves; 422, 503. */
   @PUT
   @Consumes(MediaType.APPLICATION_JSON)
   public Response set(RequestDocument body) {
-    service.set(SetFailFast.read(body, request.getUserPrincipal().getName()));
+    service.set(SetFailFast.read(body, CurrentCaller.name()));
     failFast.look();
-    return answer();
-  }
-
-  private Response answer() {
-    return Response.ok(FailFastView.json(failFast)).build();
+    return read();
   }
 }

@@ -6,7 +6,6 @@ import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObject;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
@@ -74,7 +73,6 @@ public class AdminOrderResource {
   @Inject private DualControl dualControl;
   @Inject private PaymentAttempts attempts;
 
-  @Context private HttpServletRequest request;
   @Context private UriInfo uri;
 
   /** Responds 200 with a page of orders, newest first. Errors: 400, 422. */
@@ -175,7 +173,7 @@ public class AdminOrderResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @RolesAllowed({Roles.FINANCE, Roles.OPS})
   public Response pay(@PathParam("id") String id, RequestDocument body) {
-    MarkOrderPaid command = MarkOrderPaid.read(body, id, request.getUserPrincipal().getName());
+    MarkOrderPaid command = MarkOrderPaid.read(body, id, CurrentCaller.name());
     return dualControl
         .markPaid(command)
         .map(
@@ -240,7 +238,7 @@ public class AdminOrderResource {
   }
 
   private Decision operatorDecision(String reason) {
-    return new Decision(request.getUserPrincipal().getName(), reason);
+    return new Decision(CurrentCaller.name(), reason);
   }
 
   private static JsonObject adminJson(OrderView order) {

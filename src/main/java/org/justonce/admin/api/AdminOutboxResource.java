@@ -5,7 +5,6 @@ import static org.justonce.platform.SharedJson.JSON;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
@@ -14,7 +13,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
@@ -33,6 +31,7 @@ import org.justonce.messaging.OutboxEvents;
 import org.justonce.messaging.StoredEvent;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.Problem;
+import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
 
 /** The events of the outbox, of all tenants: search, read, retry, park. */
@@ -44,8 +43,6 @@ public class AdminOutboxResource {
 
   @Inject private OutboxEvents events;
   @Inject private AuditedOutbox changes;
-
-  @Context private HttpServletRequest request;
 
   /** 200 with a page of events; the Link header leads to the next page; 400. */
   @GET
@@ -88,7 +85,7 @@ public class AdminOutboxResource {
   public Response retry(@PathParam("id") String id, RequestDocument body) {
     Reason reason = Reason.read(body);
     return name(id)
-        .map(known -> changes.retry(known, reason, operator()))
+        .map(known -> changes.retry(known, reason, CurrentCaller.name()))
         .filter(retry -> retry.outcome() != Retry.Outcome.UNKNOWN)
         .map(AdminOutboxResource::done)
         .orElseGet(AdminOutboxResource::notFound);
@@ -111,7 +108,9 @@ public class AdminOutboxResource {
   public Response park(@PathParam("id") String id, RequestDocument body) {
     Reason reason = Reason.read(body);
     Parking outcome =
-        name(id).map(known -> changes.park(known, reason, operator())).orElse(Parking.UNKNOWN);
+        name(id)
+            .map(known -> changes.park(known, reason, CurrentCaller.name()))
+            .orElse(Parking.UNKNOWN);
     return switch (outcome) {
       case PARKED, ALREADY_PARKED, ALREADY_SENT ->
           Response.ok(JSON.createObjectBuilder().add("outcome", outcome.name()).build()).build();
@@ -127,10 +126,6 @@ public class AdminOutboxResource {
   /** Nothing else is worth a look. */
   private static Optional<String> name(String id) {
     return Optional.of(id).filter(Identifiers::isWellFormed);
-  }
-
-  private String operator() {
-    return request.getUserPrincipal().getName();
   }
 
   private static Response notFound() {

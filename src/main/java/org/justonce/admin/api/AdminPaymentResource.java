@@ -5,7 +5,6 @@ import static org.justonce.platform.SharedJson.JSON;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
@@ -14,7 +13,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.justonce.accounting.ownership.TenantTable;
@@ -55,8 +53,6 @@ public class AdminPaymentResource {
   @Inject private DualControl money;
   @Inject private VisibleReceipts receipts;
 
-  @Context private HttpServletRequest request;
-
   /** 200 with a page of payments, oldest first; the Link header leads to the next page. */
   @GET
   @RolesAllowed({Roles.VIEWER, Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
@@ -76,7 +72,7 @@ public class AdminPaymentResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @RolesAllowed({Roles.FINANCE, Roles.OPS})
   public Response record(RequestDocument body) {
-    MarkOrderPaid command = MarkOrderPaid.read(body, null, request.getUserPrincipal().getName());
+    MarkOrderPaid command = MarkOrderPaid.read(body, null, CurrentCaller.name());
     return money
         .recordPayment(command)
         .map(
@@ -110,7 +106,7 @@ public class AdminPaymentResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @RolesAllowed({Roles.FINANCE, Roles.OPS})
   public Response resolve(@PathParam("id") String id, RequestDocument body) {
-    ResolvePayment command = ResolvePayment.read(body, request.getUserPrincipal().getName());
+    ResolvePayment command = ResolvePayment.read(body, CurrentCaller.name());
     return money.resolve(id, command).map(this::answer, AdminApprovalResource::approvalPending);
   }
 
@@ -138,8 +134,7 @@ public class AdminPaymentResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @RolesAllowed({Roles.FINANCE, Roles.OPS})
   public Response refund(@PathParam("id") String id, RequestDocument body) {
-    Decision decision =
-        new Decision(request.getUserPrincipal().getName(), Reason.read(body).reason());
+    Decision decision = new Decision(CurrentCaller.name(), Reason.read(body).reason());
     return money
         .refundUnapplied(id, decision)
         .map(

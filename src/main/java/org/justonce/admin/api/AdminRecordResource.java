@@ -5,7 +5,6 @@ import static org.justonce.platform.SharedJson.JSON;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
@@ -14,7 +13,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
@@ -32,6 +30,7 @@ import org.justonce.idempotency.RecordFilter;
 import org.justonce.idempotency.RecordId;
 import org.justonce.idempotency.StoredRecord;
 import org.justonce.platform.Problem;
+import org.justonce.security.CurrentCaller;
 import org.justonce.security.KeyScopes;
 import org.justonce.security.Roles;
 
@@ -45,8 +44,6 @@ public class AdminRecordResource {
   @Inject private IdempotencyRecords records;
   @Inject private AuditedRecords changes;
   @Inject private KeyScopes scopes;
-
-  @Context private HttpServletRequest request;
 
   /** 200 with a page of records, the newest first; the Link header leads to the next page; 400. */
   @GET
@@ -89,7 +86,8 @@ public class AdminRecordResource {
     ReleaseRecord command = ReleaseRecord.read(body);
     Optional<RecordId> name = RecordId.decode(id);
     Release outcome =
-        name.map(known -> changes.release(known, command, operator())).orElse(Release.UNKNOWN);
+        name.map(known -> changes.release(known, command, CurrentCaller.name()))
+            .orElse(Release.UNKNOWN);
     return switch (outcome) {
       case RELEASED, NOT_HELD -> done(outcome.name());
       case HELD_BY_ANOTHER -> held("Another request is using the key.");
@@ -106,16 +104,13 @@ public class AdminRecordResource {
     Reason reason = Reason.read(body);
     Optional<RecordId> name = RecordId.decode(id);
     Expiry outcome =
-        name.map(known -> changes.expire(known, reason, operator())).orElse(Expiry.UNKNOWN);
+        name.map(known -> changes.expire(known, reason, CurrentCaller.name()))
+            .orElse(Expiry.UNKNOWN);
     return switch (outcome) {
       case EXPIRED, ALREADY_EXPIRED -> done(outcome.name());
       case RUNNING -> held("A request is using the key.");
       case UNKNOWN -> notFound();
     };
-  }
-
-  private String operator() {
-    return request.getUserPrincipal().getName();
   }
 
   private static Response done(String outcome) {

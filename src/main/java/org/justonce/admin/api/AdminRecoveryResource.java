@@ -7,14 +7,12 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObject;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.justonce.accounting.journal.JournalQueries;
@@ -27,6 +25,7 @@ import org.justonce.platform.CommonProblem;
 import org.justonce.platform.Problem;
 import org.justonce.recovery.Recoveries;
 import org.justonce.recovery.Recovery;
+import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
 
 /** Lists and closes recoveries: database restores and failovers that may have lost commits. */
@@ -38,7 +37,6 @@ public class AdminRecoveryResource {
   @Inject private Recoveries recoveries;
   @Inject private AuditedRecoveries auditedRecoveries;
   @Inject private JournalQueries journal;
-  @Context private HttpServletRequest request;
 
   /** Responds 200 with the unchecked recoveries first, followed by the newest checked ones. */
   @GET
@@ -55,7 +53,7 @@ public class AdminRecoveryResource {
   @Consumes(MediaType.APPLICATION_JSON)
   public Response check(@PathParam("id") String id, RequestDocument body) {
     return auditedRecoveries
-        .markChecked(id, Reason.read(body), request.getUserPrincipal().getName())
+        .markChecked(id, Reason.read(body), CurrentCaller.name())
         .map(recovery -> Response.ok(json(recovery)).build())
         .orElseGet(
             () -> Problem.of(CommonProblem.NOT_FOUND, "No recovery has this id.").toResponse());

@@ -3,7 +3,6 @@ package org.justonce.admin.api;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
@@ -12,7 +11,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.justonce.accounting.ownership.TenantTable;
@@ -42,8 +40,6 @@ public class AdminRefundResource {
   @Inject private RefundService refunds;
   @Inject private DualControl dualControl;
 
-  @Context private HttpServletRequest request;
-
   /** Responds 200 with a page of refunds, oldest first. */
   @GET
   @RolesAllowed({Roles.VIEWER, Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
@@ -70,7 +66,7 @@ public class AdminRefundResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @RolesAllowed({Roles.FINANCE, Roles.OPS})
   public Response decide(@PathParam("id") String id, RequestDocument body) {
-    DecideRefund command = DecideRefund.read(body, request.getUserPrincipal().getName());
+    DecideRefund command = DecideRefund.read(body, CurrentCaller.name());
     return dualControl
         .resolveRefund(id, command.record(), command.decision())
         .map(

@@ -3,14 +3,12 @@ package org.justonce.admin.api;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.justonce.admin.AuditedEndpoints;
@@ -19,6 +17,7 @@ import org.justonce.application.json.RequestDocument;
 import org.justonce.endpoint.EndpointLists;
 import org.justonce.endpoint.PageQuery;
 import org.justonce.idempotency.Idempotent;
+import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
 
 /** Starts and lists resends of events to a webhook endpoint or to the JMS topic. */
@@ -31,8 +30,6 @@ public class AdminResendResource {
   @Inject private EndpointLists listResponses;
   @Inject private AuditedEndpoints endpoints;
 
-  @Context private HttpServletRequest request;
-
   /** Responds 200 with a page of resends, newest first. Errors: 400. */
   @GET
   public Response list(@BeanParam PageQuery page) {
@@ -44,8 +41,7 @@ public class AdminResendResource {
   @Idempotent
   @Consumes(MediaType.APPLICATION_JSON)
   public Response resend(RequestDocument body) {
-    return Response.accepted(
-            endpoints.resend(ResendEvents.read(body), request.getUserPrincipal().getName()).json())
+    return Response.accepted(endpoints.resend(ResendEvents.read(body), CurrentCaller.name()).json())
         .build();
   }
 }

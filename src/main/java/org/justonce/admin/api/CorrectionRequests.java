@@ -20,7 +20,7 @@ final class CorrectionRequests {
   /** Responds 200, even for a repeat, or 202 if approval is needed. Errors: 404, 409, 422. */
   static Response submit(DualControl dualControl, Correction correction, RequestDocument body) {
     return dualControl
-        .correct(correction, new Decision(CurrentCaller.get().name(), Reason.read(body).reason()))
+        .correct(correction, new Decision(CurrentCaller.name(), Reason.read(body).reason()))
         .map(CorrectionRequests::toResponse, AdminApprovalResource::approvalPending);
   }
 

@@ -77,7 +77,7 @@ public class DualControl {
 
   /** Submits {@link RefundService#request} for an order of any tenant. Transaction: required. */
   public ResultOrApproval<RefundResult> refund(String orderId, RefundOrder command) {
-    return submit(actions.forRefund(orderId, command, CurrentCaller.get().name()));
+    return submit(actions.forRefund(orderId, command, CurrentCaller.name()));
   }
 
   /** Submits {@link OrderService#markPaid} for an order of any tenant. Transaction: required. */
