@@ -21,25 +21,11 @@ import java.util.stream.Stream;
  * A request takes EFFECT, or is stopped as a duplicate by its idempotency key (API), its message id
  * (MESSAGE) or its business reference (DOMAIN).
  */
-final class Scenario {
+record Scenario(
+    Api api, Broker broker, CardProvider cardProvider, ExpectedTotals totals, Report report) {
 
   private static final long POSTAGE_MINOR = 490;
   static final String POSTAGE = "{\"label\":\"Postage\",\"amountMinor\":" + POSTAGE_MINOR + "}";
-
-  private final Api api;
-  private final Broker broker;
-  private final CardProvider cardProvider;
-  private final ExpectedTotals totals;
-  private final Report report;
-
-  Scenario(
-      Api api, Broker broker, CardProvider cardProvider, ExpectedTotals totals, Report report) {
-    this.api = api;
-    this.broker = broker;
-    this.cardProvider = cardProvider;
-    this.totals = totals;
-    this.report = report;
-  }
 
   void run() {
     int firstNumber = 10_390 + 10 * restock();

@@ -12,16 +12,10 @@ import org.justonce.security.CurrentCaller;
 
 /** Reads receipts as the current operator may see them. */
 @Dependent
-public class VisibleReceipts {
-
-  private final PaymentQueries payments;
-  private final Ownership ownership;
+public record VisibleReceipts(PaymentQueries payments, Ownership ownership) {
 
   @Inject
-  VisibleReceipts(PaymentQueries payments, Ownership ownership) {
-    this.payments = payments;
-    this.ownership = ownership;
-  }
+  public VisibleReceipts {}
 
   /** Returns the payment's receipt; empty if the payment is unknown or unreadable. */
   public Optional<ReceiptView> ofPayment(String paymentId) {

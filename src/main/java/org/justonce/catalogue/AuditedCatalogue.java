@@ -7,15 +7,10 @@ import org.justonce.security.AuditTrail;
 
 /** Wraps the {@link Catalogue} for API and console, and audits the changes that operators make. */
 @NodeSingleton
-public class AuditedCatalogue {
-  private final Catalogue catalogue;
-  private final AuditTrail audit;
+public record AuditedCatalogue(Catalogue catalogue, AuditTrail audit) {
 
   @Inject
-  AuditedCatalogue(Catalogue catalogue, AuditTrail audit) {
-    this.catalogue = catalogue;
-    this.audit = audit;
-  }
+  public AuditedCatalogue {}
 
   public boolean createIfAbsent(PutProduct command) {
     return audit.runAndRecord(

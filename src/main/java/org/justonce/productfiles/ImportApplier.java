@@ -1,25 +1,15 @@
 package org.justonce.productfiles;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.util.List;
 import org.justonce.catalogue.ProductBatchWriter;
+import org.justonce.platform.NodeSingleton;
 
 /** Applies a product import in batches, so that orders wait only briefly for product locks. */
-@ApplicationScoped
-class ImportApplier {
-
-  private ImportStore store;
-  private ProductBatchWriter products;
-
-  /** For the container. */
-  ImportApplier() {}
+@NodeSingleton
+record ImportApplier(ImportStore store, ProductBatchWriter products) {
 
   @Inject
-  ImportApplier(ImportStore store, ProductBatchWriter products) {
-    this.store = store;
-    this.products = products;
-  }
+  ImportApplier {}
 
   /**
    * Applies the remaining rows of an import. It is safe to call again after an exception.
@@ -35,10 +25,5 @@ class ImportApplier {
                   products.apply(
                       rows.stream().map(ProductLine::product).toList(), productImport.source()));
     }
-  }
-
-  /** Applies one batch of the file's rows to the products. */
-  interface BatchHandler {
-    void apply(List<ProductLine> rows);
   }
 }

@@ -8,6 +8,7 @@ import jakarta.transaction.Transactional;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.justonce.platform.Database;
 import org.justonce.platform.StoredInstant;
 
@@ -154,7 +155,7 @@ class ImportStore {
    * @return whether more rows may be left
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  boolean applyNext(ProductImport productImport, ImportApplier.BatchHandler handler) {
+  boolean applyNext(ProductImport productImport, Consumer<List<ProductLine>> handler) {
     String id = productImport.id();
     boolean isLocked =
         database.execute(
@@ -164,7 +165,7 @@ class ImportStore {
             == 1;
     List<ProductLine> batch = isLocked ? stagedRows.nextBatch(productImport) : List.of();
     if (!batch.isEmpty()) {
-      handler.apply(batch);
+      handler.accept(batch);
       stagedRows.remove(id, batch);
       database.execute(
           "UPDATE product_import SET rows_applied = rows_applied + ? WHERE id = ?",

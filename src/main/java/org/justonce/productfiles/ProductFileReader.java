@@ -1,11 +1,11 @@
 package org.justonce.productfiles;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.io.IOException;
 import java.util.BitSet;
 import java.util.List;
 import org.justonce.catalogue.ProductQueries;
+import org.justonce.platform.NodeSingleton;
 import org.justonce.spreadsheet.Column;
 import org.justonce.spreadsheet.NumberReader;
 import org.justonce.spreadsheet.Row;
@@ -17,22 +17,11 @@ import org.justonce.spreadsheet.TableReader;
 import org.justonce.spreadsheet.TableSummary;
 
 /** Reads an uploaded product file, stores its rows to be applied later, and builds the report. */
-@ApplicationScoped
-class ProductFileReader {
-
-  private ImportStore store;
-  private StagedRowStore stagedRows;
-  private ProductQueries products;
-
-  /** For the container. */
-  ProductFileReader() {}
+@NodeSingleton
+record ProductFileReader(ImportStore store, StagedRowStore stagedRows, ProductQueries products) {
 
   @Inject
-  ProductFileReader(ImportStore store, StagedRowStore stagedRows, ProductQueries products) {
-    this.store = store;
-    this.stagedRows = stagedRows;
-    this.products = products;
-  }
+  ProductFileReader {}
 
   /** Reads the whole file, even after invalid rows. Transaction: one for each batch of rows. */
   ImportReport read(String importId, ProductFile file) throws IOException {

@@ -2,7 +2,6 @@ package org.justonce.security;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import jakarta.annotation.PostConstruct;
 import jakarta.inject.Inject;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -37,25 +36,20 @@ class FailedLogins {
   private static final int GOOD_KEYS = 10_000;
   private static final Duration GOOD = Duration.ofHours(1);
 
-  @Inject
-  @Configured(Setting.LOGIN_MAX_FAILURES)
-  private int maxFailures;
-
-  @Inject
-  @Configured(Setting.LOGIN_FAILURE_WINDOW)
-  private Duration window;
-
-  private Cache<String, Failures> failures;
+  private final int maxFailures;
+  private final Duration window;
+  private final Cache<String, Failures> failures;
   private final Cache<String, Boolean> goodKeys =
       Caffeine.newBuilder().maximumSize(GOOD_KEYS).expireAfterWrite(GOOD).build();
 
-  /** For the container. */
-  FailedLogins() {}
-
   /** As configured. */
-  FailedLogins(int maxFailures, Duration window) {
+  @Inject
+  FailedLogins(
+      @Configured(Setting.LOGIN_MAX_FAILURES) int maxFailures,
+      @Configured(Setting.LOGIN_FAILURE_WINDOW) Duration window) {
     this.maxFailures = maxFailures;
     this.window = window;
+    this.failures = Caffeine.newBuilder().maximumSize(ADDRESSES).expireAfterWrite(window).build();
   }
 
   /** Of one address, since the first of them: how often each key was sent. */
@@ -64,11 +58,6 @@ class FailedLogins {
     boolean isAtLimit(String keyHash, int most) {
       return keys.size() >= most || keys.getOrDefault(keyHash, 0) >= most;
     }
-  }
-
-  @PostConstruct
-  void begin() {
-    failures = Caffeine.newBuilder().maximumSize(ADDRESSES).expireAfterWrite(window).build();
   }
 
   /**

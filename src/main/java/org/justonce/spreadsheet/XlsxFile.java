@@ -18,7 +18,8 @@ import org.dhatim.fastexcel.reader.SheetVisibility;
 import org.justonce.spreadsheet.TableProblem.Code;
 
 /** An xlsx file, with its visible sheets as tables. */
-final class XlsxFile implements RawTable.Source {
+record XlsxFile(ReadableWorkbook workbook, XlsxCheck check, Optional<Path> repairedCopy)
+    implements RawTable.Source {
 
   /** Descriptions of other zip-based formats, by a zip entry that identifies the format. */
   private static final Map<String, String> OTHER_FORMATS =
@@ -29,17 +30,6 @@ final class XlsxFile implements RawTable.Source {
           "META-INF/manifest.xml", "an OpenDocument file (.ods)",
           "Index/Document.iwa", "a Numbers file",
           "Index.zip", "a Numbers file");
-
-  private final ReadableWorkbook workbook;
-
-  private final XlsxCheck check;
-  private final Optional<Path> repairedCopy;
-
-  private XlsxFile(ReadableWorkbook workbook, XlsxCheck check, Optional<Path> repairedCopy) {
-    this.workbook = workbook;
-    this.check = check;
-    this.repairedCopy = repairedCopy;
-  }
 
   /** Throws {@link TableException} if the zip file is not xlsx, is damaged or is too large. */
   static XlsxFile open(Path file) throws IOException {

@@ -16,9 +16,7 @@ class FailedLoginsTest {
   private final FailedLogins logins = logins(MOST, Duration.ofMinutes(10));
 
   private static FailedLogins logins(int most, Duration window) {
-    FailedLogins logins = new FailedLogins(most, window);
-    logins.begin();
-    return logins;
+    return new FailedLogins(most, window);
   }
 
   private void fail(String address, int times) {

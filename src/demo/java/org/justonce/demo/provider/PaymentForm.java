@@ -11,15 +11,7 @@ import org.justonce.demo.web.Request;
  * Performs what is submitted on a payment's page, from a browser or a script. The webhook is sent
  * before the response, whose text has Justonce's response to each delivery.
  */
-final class PaymentForm {
-
-  private final PaymentStore store;
-  private final WebhookSender webhooks;
-
-  PaymentForm(PaymentStore store, WebhookSender webhooks) {
-    this.store = store;
-    this.webhooks = webhooks;
-  }
+record PaymentForm(PaymentStore store, WebhookSender webhooks) {
 
   Reply submit(Request request) {
     return store

@@ -12,18 +12,12 @@ import org.justonce.demo.web.Reply;
 import org.justonce.demo.web.Request;
 
 /** The provider's pages: the list of payments, and each payment's page. */
-final class PaymentPages {
+record PaymentPages(PaymentStore store) {
 
   /** The query of a page whose form was submitted after the payment had changed. */
   static final String OUTDATED = "outdated";
 
   private static final int MAX_LISTED_PAYMENTS = 100;
-
-  private final PaymentStore store;
-
-  PaymentPages(PaymentStore store) {
-    this.store = store;
-  }
 
   static String pathOf(Payment payment) {
     return "/pay/" + payment.id();

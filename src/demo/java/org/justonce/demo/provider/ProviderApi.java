@@ -19,15 +19,7 @@ import org.justonce.demo.web.Request;
  * The calls of the generic provider protocol, which Justonce makes. The id of a payment or refund
  * follows from the request's idempotency key, so a retry finds what the first attempt has made.
  */
-final class ProviderApi {
-
-  private final PaymentStore store;
-  private final URI address;
-
-  ProviderApi(PaymentStore store, URI address) {
-    this.store = store;
-    this.address = address;
-  }
+record ProviderApi(PaymentStore store, URI address) {
 
   Reply open(Request request) {
     String reference = request.header("Justonce-Order-Reference").map(Request::decode).orElse("");

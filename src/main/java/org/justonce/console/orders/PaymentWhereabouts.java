@@ -16,18 +16,11 @@ import org.justonce.payment.receipt.ReceiptPart;
 
 /** Says what became of a payment that does not pay the order for which it arrived. */
 @Dependent
-public class PaymentWhereabouts {
-
-  private final PaymentList payments;
-  private final VisibleReceipts receipts;
-  private final OrderNames orderNames;
+public record PaymentWhereabouts(
+    PaymentList payments, VisibleReceipts receipts, OrderNames orderNames) {
 
   @Inject
-  PaymentWhereabouts(PaymentList payments, VisibleReceipts receipts, OrderNames orderNames) {
-    this.payments = payments;
-    this.receipts = receipts;
-    this.orderNames = orderNames;
-  }
+  public PaymentWhereabouts {}
 
   /**
    * Returns a predicate such as "was sent back"; empty if the order has all the money after all.
