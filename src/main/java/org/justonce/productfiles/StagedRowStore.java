@@ -2,9 +2,9 @@ package org.justonce.productfiles;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.persistence.EntityManager;
-import jakarta.persistence.PersistenceContext;
 import jakarta.transaction.Transactional;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -25,16 +25,13 @@ class StagedRowStore {
   private static final int PURGE_BATCH_SIZE = 2_000;
   private static final int MAX_REPORTED_DUPLICATES = 100;
 
-  @PersistenceContext(unitName = "justonce")
-  private EntityManager entityManager;
-
-  @Inject private Database database;
+  private Database database;
 
   /** For the container. */
   StagedRowStore() {}
 
-  StagedRowStore(EntityManager entityManager, Database database) {
-    this.entityManager = entityManager;
+  @Inject
+  StagedRowStore(Database database) {
     this.database = database;
   }
 
@@ -80,26 +77,19 @@ class StagedRowStore {
   /** Reports the first SKUs that occur in more than one row. Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   List<TableProblem> findDuplicateSkus(String importId) {
-    database.connect();
-    List<?> rows =
-        entityManager
-            .createNativeQuery(
-                """
-                SELECT sku, MIN(line), MAX(line) FROM product_import_row
-                WHERE import_id = ? GROUP BY sku HAVING COUNT(*) > 1 ORDER BY 2""")
-            .setParameter(1, importId)
-            .setMaxResults(MAX_REPORTED_DUPLICATES)
-            .getResultList();
-    return rows.stream()
-        .map(Object[].class::cast)
-        .map(
-            row ->
-                new TableProblem(
-                    TableProblem.Code.DOUBLE_ROW,
-                    ((Number) row[2]).intValue(),
-                    ProductColumns.SKU,
-                    "Row %s is about the same product. Delete one of them.".formatted(row[1])))
-        .toList();
+    return database.read(
+        """
+        SELECT sku, MIN(line), MAX(line) FROM product_import_row
+        WHERE import_id = ? GROUP BY sku HAVING COUNT(*) > 1 ORDER BY 2
+        FETCH FIRST %d ROWS ONLY"""
+            .formatted(MAX_REPORTED_DUPLICATES),
+        row ->
+            new TableProblem(
+                TableProblem.Code.DOUBLE_ROW,
+                row.getInt(3),
+                ProductColumns.SKU,
+                "Row %s is about the same product. Delete one of them.".formatted(row.getInt(2))),
+        importId);
   }
 
   /**
@@ -108,35 +98,29 @@ class StagedRowStore {
    */
   @Transactional(Transactional.TxType.MANDATORY)
   List<ProductLine> nextBatch(ProductImport productImport) {
-    List<?> rows =
-        entityManager
-            .createNativeQuery(
-                """
-                SELECT line, sku, name, currency, price_minor, pieces, withdrawn, figure, counted_before, track_stock FROM product_import_row WHERE import_id = ? %s ORDER BY sku
-                FETCH FIRST %d ROWS ONLY"""
-                    .formatted(
-                        productImport.isDryRun() ? "" : "AND changing = 1", APPLY_BATCH_SIZE))
-            .setParameter(1, productImport.id())
-            .getResultList();
-    return rows.stream().map(Object[].class::cast).map(StagedRowStore::toLine).toList();
+    return database.read(
+        """
+        SELECT line, sku, name, currency, price_minor, pieces, withdrawn, figure, counted_before, track_stock FROM product_import_row WHERE import_id = ? %s ORDER BY sku
+        FETCH FIRST %d ROWS ONLY"""
+            .formatted(productImport.isDryRun() ? "" : "AND changing = 1", APPLY_BATCH_SIZE),
+        StagedRowStore::toLine,
+        productImport.id());
   }
 
-  private static ProductLine toLine(Object[] row) {
+  private static ProductLine toLine(ResultSet row) throws SQLException {
     return new ProductLine(
-        ((Number) row[0]).intValue(),
+        row.getInt(1),
         new ProductChange(
-            (String) row[1],
-            (String) row[2],
-            (String) row[3],
-            row[4] == null ? null : ((Number) row[4]).longValue(),
-            row[5] == null
+            row.getString(2),
+            row.getString(3),
+            row.getString(4),
+            row.getObject(5) == null ? null : row.getLong(5),
+            row.getObject(6) == null
                 ? null
                 : new ProductChange.Count(
-                    ((Number) row[5]).intValue(),
-                    row[7] == null ? null : ((Number) row[7]).intValue(),
-                    row[8] == null ? 0 : ((Number) row[8]).longValue()),
-            row[6] == null ? null : ((Number) row[6]).intValue() == 1,
-            row[9] == null ? null : ((Number) row[9]).intValue() == 1));
+                    row.getInt(6), row.getObject(8) == null ? null : row.getInt(8), row.getLong(9)),
+            row.getObject(7) == null ? null : row.getInt(7) == 1,
+            row.getObject(10) == null ? null : row.getInt(10) == 1));
   }
 
   /** Deletes applied rows. Transaction: mandatory, shared with the change of their products. */
@@ -158,21 +142,19 @@ class StagedRowStore {
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   boolean purgeBatch() {
-    database.connect();
-    List<?> rows =
-        entityManager
-            .createNativeQuery(
-                """
-                SELECT r.import_id, r.line FROM product_import_row r
-                JOIN product_import i ON i.id = r.import_id
-                WHERE i.state IN ('DONE', 'REFUSED', 'LOST')
-                  OR i.state = 'PREVIEWED' AND i.started_at <= %s
-                FETCH FIRST %d ROWS ONLY"""
-                    .formatted(
-                        database.nowPlus(ImportStore.PREVIEW_LIFETIME.negated()), PURGE_BATCH_SIZE))
-            .getResultList();
-    delete(rows.stream().map(Object[].class::cast).toList());
-    return rows.size() == PURGE_BATCH_SIZE;
+    List<Object[]> keys =
+        database.read(
+            """
+            SELECT r.import_id, r.line FROM product_import_row r
+            JOIN product_import i ON i.id = r.import_id
+            WHERE i.state IN ('DONE', 'REFUSED', 'LOST')
+              OR i.state = 'PREVIEWED' AND i.started_at <= %s
+            FETCH FIRST %d ROWS ONLY"""
+                .formatted(
+                    database.nowPlus(ImportStore.PREVIEW_LIFETIME.negated()), PURGE_BATCH_SIZE),
+            row -> new Object[] {row.getString(1), row.getInt(2)});
+    delete(keys);
+    return keys.size() == PURGE_BATCH_SIZE;
   }
 
   /** Reports the new SKUs that resemble one of the existing SKUs. Transaction: a new one. */

@@ -52,8 +52,7 @@ class ImportTest {
     shop = new TestedOrders(database);
     Transactions tx = shop.transactions;
     products = TestedCatalogue.queries(tx, shop.stockLevels);
-    StagedRowStore rows =
-        tx.proxyOf(StagedRowStore.class, new StagedRowStore(tx.entityManager, tx.database));
+    StagedRowStore rows = tx.proxyOf(StagedRowStore.class, new StagedRowStore(tx.database));
     store = tx.proxyOf(ImportStore.class, new ImportStore(tx.entityManager, tx.database, rows));
     reader = new ProductFileReader(store, rows, products);
   }

@@ -1,9 +1,7 @@
 package org.justonce.application.schema;
 
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import org.justonce.platform.SqlDialect;
 
 /**
@@ -21,15 +19,11 @@ final class DatabaseEncoding {
     if (!SqlDialect.of(connection).isRemote()) { // The database is the embedded Derby.
       return;
     }
-    try (Statement statement = connection.createStatement();
-        ResultSet row = statement.executeQuery("SHOW server_encoding")) {
-      row.next();
-      String encoding = row.getString(1);
-      if (!encoding.equals(UTF8)) {
-        throw new IllegalStateException(
-            "The database '%s' has the encoding %s. Create one with ENCODING 'UTF8' TEMPLATE template0, and set justonce.db.name to it"
-                .formatted(connection.getCatalog(), encoding));
-      }
+    String encoding = OnlineMigration.queryString(connection, "SHOW server_encoding");
+    if (!encoding.equals(UTF8)) {
+      throw new IllegalStateException(
+          "The database '%s' has the encoding %s. Create one with ENCODING 'UTF8' TEMPLATE template0, and set justonce.db.name to it"
+              .formatted(connection.getCatalog(), encoding));
     }
   }
 }

@@ -1,9 +1,7 @@
 package org.justonce.application.schema;
 
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.Optional;
 import javax.sql.DataSource;
 import org.justonce.platform.Log;
@@ -43,7 +41,8 @@ final class MissingPrivilege {
       return;
     }
     String usageAdvice = OnlineMigration.queryString(connection, USAGE_ADVICE);
-    String advice = usageAdvice != null ? usageAdvice : grantAdvice(connection).orElse(null);
+    String advice =
+        usageAdvice != null ? usageAdvice : OnlineMigration.queryString(connection, GRANT_ADVICE);
     if (advice != null) {
       throw new IllegalStateException(advice);
     }
@@ -70,17 +69,10 @@ final class MissingPrivilege {
 
   private static Optional<String> grantAdvice(DataSource dataSource) {
     try (Connection connection = dataSource.getConnection()) {
-      return grantAdvice(connection);
+      return Optional.ofNullable(OnlineMigration.queryString(connection, GRANT_ADVICE));
     } catch (SQLException e) {
       LOG.trace("Cannot tell which privilege is missing", e);
       return Optional.empty();
-    }
-  }
-
-  private static Optional<String> grantAdvice(Connection connection) throws SQLException {
-    try (Statement statement = connection.createStatement();
-        ResultSet row = statement.executeQuery(GRANT_ADVICE)) {
-      return row.next() ? Optional.of(row.getString(1)) : Optional.empty();
     }
   }
 }

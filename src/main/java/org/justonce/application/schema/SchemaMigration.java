@@ -13,9 +13,7 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import jakarta.persistence.metamodel.EntityType;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -130,10 +128,7 @@ public class SchemaMigration {
       if (!connection.isValid(ANSWER_SECONDS)) {
         throw new SQLException("The database does not answer");
       }
-      try (Statement statement = connection.createStatement();
-          ResultSet newest = statement.executeQuery(NEWEST_APPLIED)) {
-        return newest.next() ? Optional.of(newest.getString(1)) : Optional.empty();
-      }
+      return Optional.ofNullable(OnlineMigration.queryString(connection, NEWEST_APPLIED));
     }
   }
 

@@ -1,9 +1,7 @@
 package org.justonce.application.schema;
 
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -146,11 +144,8 @@ final class SchemaUpgrade {
   }
 
   private static String otherSessions(DataSource dataSource) {
-    try (Connection connection = dataSource.getConnection();
-        Statement statement = connection.createStatement();
-        ResultSet names = statement.executeQuery(OTHER_SESSIONS)) {
-      names.next();
-      String sessions = names.getString(1);
+    try (Connection connection = dataSource.getConnection()) {
+      String sessions = OnlineMigration.queryString(connection, OTHER_SESSIONS);
       return sessions == null ? "another session" : sessions;
     } catch (SQLException e) {
       LOG.trace("Cannot tell who uses the tables", e);

@@ -1,9 +1,7 @@
 package org.justonce.application.schema;
 
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import javax.sql.DataSource;
 import org.justonce.platform.SqlDialect;
 
@@ -47,10 +45,6 @@ final class SessionCheck {
   }
 
   private static int backendPid(Connection connection) throws SQLException {
-    try (Statement statement = connection.createStatement();
-        ResultSet row = statement.executeQuery("SELECT pg_backend_pid()")) {
-      row.next();
-      return row.getInt(1);
-    }
+    return Integer.parseInt(OnlineMigration.queryString(connection, "SELECT pg_backend_pid()"));
   }
 }
