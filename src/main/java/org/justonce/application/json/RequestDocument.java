@@ -56,14 +56,8 @@ public final class RequestDocument {
 
   /** A required string. */
   public String text(String name) {
-    JsonValue value = required(name);
-    if (value instanceof JsonString string) {
-      return string.getString();
-    }
-    if (value != null) {
-      note(name, "wrong-type", "must be a string");
-    }
-    return null;
+    JsonString string = required(name, JsonString.class, "a string");
+    return string == null ? null : string.getString();
   }
 
   /** A string, or null when it is absent or null. */
@@ -156,14 +150,8 @@ public final class RequestDocument {
 
   /** A required object. */
   public RequestDocument object(String name) {
-    JsonValue value = required(name);
-    if (value instanceof JsonObject object) {
-      return part(name, object, position(name));
-    }
-    if (value != null) {
-      note(name, "wrong-type", "must be an object");
-    }
-    return unread(name);
+    JsonObject object = required(name, JsonObject.class, "an object");
+    return object == null ? unread(name) : part(name, object, position(name));
   }
 
   /** An object, or empty when it is absent or null. */
@@ -207,14 +195,8 @@ public final class RequestDocument {
   }
 
   private JsonArray array(String name) {
-    JsonValue value = required(name);
-    if (value instanceof JsonArray array) {
-      return array;
-    }
-    if (value != null) {
-      note(name, "wrong-type", "must be an array");
-    }
-    return JsonValue.EMPTY_JSON_ARRAY;
+    JsonArray array = required(name, JsonArray.class, "an array");
+    return array == null ? JsonValue.EMPTY_JSON_ARRAY : array;
   }
 
   /** Whether there is a member of this name, whatever its value. */
@@ -318,6 +300,16 @@ public final class RequestDocument {
       return null;
     }
     return json.get(name);
+  }
+
+  /** Returns null, and notes why, unless the member has this type. */
+  private <T> T required(String name, Class<T> type, String typeName) {
+    JsonValue value = required(name);
+    if (value != null && !type.isInstance(value)) {
+      note(name, "wrong-type", "must be " + typeName);
+      return null;
+    }
+    return type.cast(value);
   }
 
   /** Missing members come after those that are there. */

@@ -1,9 +1,7 @@
 package org.justonce.application.paging;
 
-import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import org.justonce.platform.Identifiers;
@@ -25,22 +23,20 @@ public record ListCursor(Instant createdAt, String id) {
 
   /** As clients send it back. */
   public String encode() {
-    return Base64.getUrlEncoder()
-        .withoutPadding()
-        .encodeToString((createdAt + " " + id).getBytes(StandardCharsets.US_ASCII));
+    return TextCursor.encode(createdAt + " " + id);
   }
 
   /** Reads what {@link #encode} wrote; empty for anything else. */
   public static Optional<ListCursor> decode(String text) {
     try {
-      String plain = new String(Base64.getUrlDecoder().decode(text), StandardCharsets.US_ASCII);
+      String plain = TextCursor.decode(text).orElse("");
       int blank = Math.max(0, plain.indexOf(' '));
       return Optional.of(
               new ListCursor(Instant.parse(plain.substring(0, blank)), plain.substring(blank + 1)))
           .filter(cursor -> Identifiers.isWellFormed(cursor.id))
           .filter(cursor -> StoredInstant.isStorable(cursor.createdAt))
           .filter(cursor -> cursor.encode().equals(text));
-    } catch (IllegalArgumentException | DateTimeException e) {
+    } catch (DateTimeException e) {
       return Optional.empty();
     }
   }

@@ -3,8 +3,6 @@ package org.justonce.console.products;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,6 +16,7 @@ import org.justonce.catalogue.ProductView;
 import org.justonce.catalogue.StockMovement;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.FormFields;
+import org.justonce.console.page.PageUrls;
 import org.justonce.console.page.ReasonForm;
 import org.justonce.platform.ProblemException;
 import org.justonce.refund.request.RefundService;
@@ -43,7 +42,7 @@ public class ProductPage extends ReasonForm {
   private String movementReference;
 
   static String urlOf(String sku) {
-    return "product.xhtml?sku=" + URLEncoder.encode(sku, StandardCharsets.UTF_8);
+    return PageUrls.of("product", "sku", sku);
   }
 
   public void load() {
