@@ -9,6 +9,10 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import jakarta.annotation.Resource;
 import jakarta.ejb.MessageDriven;
+import jakarta.persistence.Converter;
+import jakarta.persistence.Embeddable;
+import jakarta.persistence.Entity;
+import jakarta.persistence.MappedSuperclass;
 import java.util.List;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
@@ -29,6 +33,17 @@ final class Annotated {
     return classes()
         .filter(type -> type.isAnnotatedWith(MessageDriven.class))
         .map(type -> type.getAnnotationOfType(MessageDriven.class).name())
+        .toList();
+  }
+
+  /** The names of the classes that a persistence unit must list. */
+  static List<String> persistentClasses() {
+    return classes()
+        .filter(
+            type ->
+                Stream.of(Entity.class, Embeddable.class, MappedSuperclass.class, Converter.class)
+                    .anyMatch(type::isAnnotatedWith))
+        .map(JavaClass::getName)
         .toList();
   }
 

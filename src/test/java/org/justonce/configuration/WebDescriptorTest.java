@@ -109,6 +109,13 @@ class WebDescriptorTest {
         .containsOnly("none");
   }
 
+  @Test
+  void thePersistenceUnitListsEachPersistentClass() {
+    assertThat(XmlFile.read("src/main/resources/META-INF/persistence.xml").texts("class"))
+        .isNotEmpty()
+        .containsExactlyInAnyOrderElementsOf(Annotated.persistentClasses());
+  }
+
   private static List<String> texts(Element parent, String tag) {
     NodeList found = parent.getElementsByTagName(tag);
     return IntStream.range(0, found.getLength())
