@@ -52,7 +52,7 @@
       <zipfileset file="${out}/justonce.cdx.json" prefix="META-INF/sbom"/>
       <!-- the server in this zip has development settings, so the configuration comes from liberty/ instead -->
       <zipfileset src="${out}/small-runtime.zip" includes="wlp/**" excludes="wlp/usr/**"/>
-      <zipfileset dir="liberty" includes="**/*.xml,jvm.options" prefix="wlp/usr/servers/justonce"/>
+      <zipfileset dir="liberty" includes="**/*.xml,jvm.options,compiler-directives.json" prefix="wlp/usr/servers/justonce"/>
       <zipfileset dir="${liberty-config}" includes="artemis-rar/adapter.jar" prefix="wlp/usr/servers/justonce"/>
       <zipfileset dir="${server.lib}" prefix="wlp/usr/servers/justonce/lib"/>
       <zipfileset file="${out}/justonce.war" prefix="wlp/usr/servers/justonce/apps"/>

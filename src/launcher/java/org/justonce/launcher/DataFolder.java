@@ -207,6 +207,11 @@ final class DataFolder implements AutoCloseable {
     return root.resolve(LIBERTY_FOLDER);
   }
 
+  /** The jar with Open Liberty's main class. */
+  Path serverJar() {
+    return libertyDir().resolve("bin/tools/ws-server.jar");
+  }
+
   Path serverDir() {
     return libertyDir().resolve("usr/servers").resolve(SERVER_NAME);
   }

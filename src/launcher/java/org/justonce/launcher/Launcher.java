@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import java.util.logging.ConsoleHandler;
 import java.util.logging.Handler;
 import java.util.logging.Level;
@@ -107,11 +109,14 @@ public final class Launcher {
       String readyMessage = readyMessage(settings, folder);
       folder.unpack(jar);
       System.err.println(NAME_AND_VERSION + " is starting");
-      ServerProcess server = ServerProcess.start(jar, folder, settings, System.out);
+      Optional<ClassArchive> classes = ClassArchive.of(folder);
+      List<String> sharing = classes.isPresent() ? classes.get().prepareStart() : List.of();
+      ServerProcess server = ServerProcess.start(jar, folder, settings, sharing, System.out);
       if (server.awaitStart()) {
         folder.recordDatabaseKind();
         folder.restrictStorePermissions();
         System.err.println(readyMessage);
+        classes.ifPresent(ClassArchive::writeInBackground);
       }
       return server.awaitExit();
     } catch (IOException e) {

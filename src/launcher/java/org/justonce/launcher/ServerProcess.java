@@ -19,6 +19,11 @@ import java.util.regex.Pattern;
  */
 final class ServerProcess {
 
+  static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+
+  /** Other JVMs, such as OpenJ9, have other options for their compiler and for class sharing. */
+  static final boolean IS_HOTSPOT = System.getProperty("java.vm.name").endsWith("Server VM");
+
   /** Exceeds the time that Open Liberty and the application take to finish their running work. */
   private static final int STOP_TIMEOUT_SECONDS = 60;
 
@@ -36,10 +41,11 @@ final class ServerProcess {
   }
 
   /** Starts the server without waiting. Secrets go in its environment, hidden from other users. */
-  static ServerProcess start(Path jar, DataFolder folder, Settings settings, PrintStream out)
+  static ServerProcess start(
+      Path jar, DataFolder folder, Settings settings, List<String> jvmOptions, PrintStream out)
       throws IOException {
     ProcessBuilder builder =
-        new ProcessBuilder(command(jar, folder, settings))
+        new ProcessBuilder(command(jar, folder, settings, jvmOptions))
             .directory(folder.serverDir().toFile())
             .redirectErrorStream(true);
     Map<String, String> environment = builder.environment();
@@ -62,17 +68,21 @@ final class ServerProcess {
   }
 
   /** Builds the same command as Open Liberty's start script, which would need a shell. */
-  private static List<String> command(Path jar, DataFolder folder, Settings settings)
-      throws IOException {
-    Path tools = folder.libertyDir().resolve("bin/tools");
+  private static List<String> command(
+      Path jar, DataFolder folder, Settings settings, List<String> jvmOptions) throws IOException {
     List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.add("-javaagent:" + tools.resolve("ws-javaagent.jar"));
+    command.add(JAVA);
+    command.add("-javaagent:" + folder.serverJar().resolveSibling("ws-javaagent.jar"));
     command.add("-javaagent:" + jar);
     command.add("-Djava.awt.headless=true");
     command.add("-Djdk.attach.allowAttachSelf=true");
     command.addAll(readJvmOptions(folder.libertyDir().resolve("lib/platform/java/java9.options")));
     command.addAll(readJvmOptions(folder.serverDir().resolve("jvm.options")));
+    if (IS_HOTSPOT) {
+      command.add("-XX:+UnlockDiagnosticVMOptions");
+      command.add("-XX:CompilerDirectivesFile=compiler-directives.json");
+    }
+    command.addAll(jvmOptions);
     if (System.getProperty("os.name").equals("Linux")) {
       // On Linux the JVM knows all options above, so an unknown one is a mistake in JVM_ARGS.
       command.add("-XX:-IgnoreUnrecognizedVMOptions");
@@ -84,8 +94,7 @@ final class ServerProcess {
     command.add("-Djustonce.http.kind=" + settings.httpKind());
     command.add("-Djustonce.db.kind=" + settings.databaseKind());
     command.add("-Djustonce.broker.kind=" + settings.brokerKind());
-    command.addAll(
-        List.of("-jar", tools.resolve("ws-server.jar").toString(), DataFolder.SERVER_NAME));
+    command.addAll(List.of("-jar", folder.serverJar().toString(), DataFolder.SERVER_NAME));
     return command;
   }
 

@@ -28,6 +28,10 @@ final class StartLog {
 
   private static final Pattern LOG_ENTRY = Pattern.compile("[\\[{].*");
 
+  /** Matches lines of the JVM that do not say why it has ended. */
+  private static final Pattern NO_REASON =
+      Pattern.compile("\\s*|Error: .*|\\d+ compiler directives added");
+
   private boolean applicationStarted;
   private boolean serverStarted;
   private boolean hasFailed;
@@ -56,7 +60,7 @@ final class StartLog {
       firstError = error.group(1);
     }
     boolean isLogEntry = LOG_ENTRY.matcher(line).matches();
-    if (!isLogEntry && !line.isBlank() && !line.startsWith("Error: ")) {
+    if (!isLogEntry && !NO_REASON.matcher(line).matches()) {
       lastJvmMessage = line;
     }
     return isLogEntry && !hasFailed && !INFO_MESSAGE.matcher(line).find();

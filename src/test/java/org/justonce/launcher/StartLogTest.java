@@ -3,6 +3,7 @@ package org.justonce.launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -24,5 +25,12 @@ class StartLogTest {
 
     assertThat(List.of(log.hasStarted(), log.hasFailed())).containsExactly(false, true);
     assertThat(log.failureReason()).isEqualTo("justonce.a: is \"b\"");
+  }
+
+  @Test
+  void theJvmsNoteOnItsCompilerDirectivesIsNeitherPrintedNorAReason() {
+    StartLog log = new StartLog();
+    assertThat(log.parseLine("1 compiler directives added")).isFalse();
+    assertThat(log.failureReason()).isEqualTo("the server has ended without a word");
   }
 }

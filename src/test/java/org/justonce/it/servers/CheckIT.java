@@ -38,7 +38,7 @@ class CheckIT {
   @TempDir private Path temporaryFiles;
 
   private Map<String, String> environment(PostgresDatabase database, BrokerProcess broker) {
-    Map<String, String> variables = ServerJarIT.environmentFor(database);
+    Map<String, String> variables = PackagedServer.environmentFor(database);
     variables.put("JUSTONCE_HTTP_PORT", String.valueOf(Ports.free()));
     variables.put("JUSTONCE_BROKER_PORT", String.valueOf(broker.port()));
     variables.put("JUSTONCE_BROKER_USER", ServerSetup.BROKER_USER);

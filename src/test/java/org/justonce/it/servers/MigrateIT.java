@@ -68,15 +68,15 @@ class MigrateIT {
     PostgresDatabase byCommand = bed.postgres().create("migrated");
     PostgresDatabase byHand = bed.postgres().create("migrated_by_hand");
 
-    assertThat(runJar(0, ServerJarIT.environmentFor(byCommand), "migrate"))
+    assertThat(runJar(0, PackagedServer.environmentFor(byCommand), "migrate"))
         .startsWith("The schema has version");
-    String sql = runJar(0, ServerJarIT.environmentFor(byHand), "migrate", "--sql");
+    String sql = runJar(0, PackagedServer.environmentFor(byHand), "migrate", "--sql");
     assertThat(byHand.rows().count("SELECT COUNT(*) FROM pg_tables WHERE schemaname = 'public'"))
         .isZero();
     assertThat(psql(byHand, sql.substring(0, sql.lastIndexOf("BEGIN;", sql.indexOf("V31__")))))
         .as("up to schema 30")
         .isZero();
-    String remainingSql = runJar(0, ServerJarIT.environmentFor(byHand), "migrate", "--sql");
+    String remainingSql = runJar(0, PackagedServer.environmentFor(byHand), "migrate", "--sql");
 
     assertThat(psql(byHand, remainingSql)).isZero();
     assertThat(psql(byHand, remainingSql)).isNotZero();
@@ -87,7 +87,7 @@ class MigrateIT {
   @Test
   void thePrintedSqlReplacesAnIndexThatAFailedBuildHasLeft(TestBed bed) throws Exception {
     PostgresDatabase database = bed.postgres().create("migrated_again");
-    String sql = runJar(0, ServerJarIT.environmentFor(database), "migrate", "--sql");
+    String sql = runJar(0, PackagedServer.environmentFor(database), "migrate", "--sql");
     assertThat(psql(database, sql.substring(0, sql.lastIndexOf("BEGIN;", sql.indexOf("V39__")))))
         .isZero();
     String failingBuild =
@@ -97,7 +97,7 @@ class MigrateIT {
     String index =
         "SELECT indrelid::regclass || ' ' || indisvalid FROM pg_index WHERE indexrelid = 'order_line_product'::regclass";
     assertThat(database.rows().run(index)).containsExactly("schema_history false");
-    String remainingSql = runJar(0, ServerJarIT.environmentFor(database), "migrate", "--sql");
+    String remainingSql = runJar(0, PackagedServer.environmentFor(database), "migrate", "--sql");
 
     assertThat(remainingSql).contains("CREATE INDEX CONCURRENTLY", "SHARE UPDATE EXCLUSIVE");
     assertThat(
@@ -113,11 +113,11 @@ class MigrateIT {
     PostgresDatabase database = bed.postgres().create("not_ours");
     database.rows().run("ALTER DATABASE not_ours OWNER TO postgres");
 
-    assertThat(runJar(1, ServerJarIT.environmentFor(database), "migrate"))
+    assertThat(runJar(1, PackagedServer.environmentFor(database), "migrate"))
         .contains("GRANT USAGE, CREATE ON SCHEMA public", "as their owner", "permission denied");
 
     SchemaMigration.migrate(database.dataSource(), false);
-    Map<String, String> misspeltEnvironment = ServerJarIT.environmentFor(database);
+    Map<String, String> misspeltEnvironment = PackagedServer.environmentFor(database);
     misspeltEnvironment.put("JUSTONCE_DB_USRE", "postgres");
     assertThat(runJar(1, misspeltEnvironment, "migrate"))
         .contains("JUSTONCE_DB_USRE", "permission denied for table")
@@ -158,7 +158,7 @@ class MigrateIT {
             .start();
     try {
       await("PgBouncer").until(() -> Files.readString(log).contains("process up"));
-      assertThat(runJar(status, ServerJarIT.environmentFor(database.viaPort(port)), "migrate"))
+      assertThat(runJar(status, PackagedServer.environmentFor(database.viaPort(port)), "migrate"))
           .contains(expectedOutput);
     } finally {
       pooler.destroyForcibly();

@@ -38,7 +38,7 @@ class OrchestratedJarIT {
   void supportsATlsProxySecretFilesAManagementPortTracingAndDraining(TestBed bed) throws Exception {
     try (Receiver collector = new Receiver()) {
       Map<String, String> variables =
-          ServerJarIT.environmentFor(bed.postgres().create("orchestrated"));
+          PackagedServer.environmentFor(bed.postgres().create("orchestrated"));
       variables.putAll(
           Map.of(
               "JUSTONCE_BOOTSTRAP_OPS_KEY_FILE",

@@ -13,17 +13,20 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.justonce.it.rig.AppServer;
 import org.justonce.it.rig.BuildOutput;
 import org.justonce.it.rig.JsonText;
 import org.justonce.it.rig.Maven;
 import org.justonce.it.rig.Ports;
+import org.justonce.it.rig.PostgresDatabase;
 import org.justonce.it.rig.ServerStarts;
 
 /** Runs {@code java -jar justonce-server.jar} in a folder, with no inherited environment. */
-final class PackagedServer implements AutoCloseable {
+public final class PackagedServer implements AutoCloseable {
 
   private final int port = Ports.free();
   private final HttpClient http =
@@ -34,16 +37,23 @@ final class PackagedServer implements AutoCloseable {
   /** Starts the process with a free HTTP port, and does not wait. */
   PackagedServer(Path folder, Map<String, String> variables, String... arguments)
       throws IOException {
+    this(BuildOutput.serverJar(), folder, variables, arguments);
+  }
+
+  /** The same with the jar of any build. */
+  public PackagedServer(Path jar, Path folder, Map<String, String> variables, String... arguments)
+      throws IOException {
     output = Files.createTempFile(folder, "output", ".txt");
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     ProcessBuilder builder =
-        new ProcessBuilder(java, "-jar", BuildOutput.serverJar().toString())
+        new ProcessBuilder(java, "-jar", jar.toString())
             .directory(folder.toFile())
             .redirectErrorStream(true)
             .redirectOutput(output.toFile());
     builder.command().addAll(List.of(arguments));
     builder.environment().clear();
-    builder.environment().put("JVM_ARGS", Maven.FAST_JVM_OPTIONS);
+    // An option for class sharing keeps the launcher from writing an archive beside the test.
+    builder.environment().put("JVM_ARGS", Maven.FAST_JVM_OPTIONS + " -Xshare:auto");
     builder.environment().put("JUSTONCE_HTTP_PORT", String.valueOf(port));
     builder.environment().putAll(variables);
     if (arguments.length == 0) {
@@ -52,6 +62,22 @@ final class PackagedServer implements AutoCloseable {
       builder.redirectErrorStream(false).redirectError(stderrFile().toFile());
     }
     launcher = builder.start();
+  }
+
+  /** The variables for a server on this database, with the first operator's key. */
+  public static Map<String, String> environmentFor(PostgresDatabase database) {
+    return new HashMap<>(
+        Map.of(
+            "JUSTONCE_BOOTSTRAP_OPS_KEY",
+            ServerJarIT.OPERATOR_KEY,
+            "JUSTONCE_DB_PORT",
+            String.valueOf(database.port()),
+            "JUSTONCE_DB_NAME",
+            database.name(),
+            "JUSTONCE_DB_USER",
+            PostgresDatabase.USER,
+            "JUSTONCE_DB_PASSWORD",
+            PostgresDatabase.PASSWORD));
   }
 
   /** The stderr of a run with arguments. Otherwise stderr is in {@link #outputLines}. */
@@ -64,13 +90,28 @@ final class PackagedServer implements AutoCloseable {
     launcher.destroy();
   }
 
-  void awaitReady() throws IOException {
+  public void awaitReady() throws IOException {
     await("server startup").atMost(AppServer.START).until(() -> isReady() || !launcher.isAlive());
     assertThat(isReady()).as("%s", outputLines()).isTrue();
   }
 
   private boolean isReady() throws IOException {
     return outputLines().stream().anyMatch(line -> line.startsWith("Justonce is ready"));
+  }
+
+  /** Waits until a ready server's launcher has no JVM left that writes the class archive. */
+  public void awaitClassArchive() {
+    await("the server is the launcher's only child")
+        .during(Duration.ofSeconds(2))
+        .atMost(AppServer.START)
+        .until(() -> launcher.children().count() == 1);
+  }
+
+  /** The CPU time that the launcher and the server have used. */
+  public Duration cpuTime() {
+    return Stream.concat(Stream.of(launcher.toHandle()), launcher.children())
+        .flatMap(process -> process.info().totalCpuDuration().stream())
+        .reduce(Duration.ZERO, Duration::plus);
   }
 
   int awaitExit() {

@@ -9,7 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -139,26 +138,12 @@ class ServerJarIT {
     }
   }
 
-  static Map<String, String> environmentFor(PostgresDatabase database) {
-    return new HashMap<>(
-        Map.of(
-            "JUSTONCE_BOOTSTRAP_OPS_KEY",
-            OPERATOR_KEY,
-            "JUSTONCE_DB_PORT",
-            String.valueOf(database.port()),
-            "JUSTONCE_DB_NAME",
-            database.name(),
-            "JUSTONCE_DB_USER",
-            PostgresDatabase.USER,
-            "JUSTONCE_DB_PASSWORD",
-            PostgresDatabase.PASSWORD));
-  }
-
   @Test
   void theServerRunsOnPostgresGuardsItsDataFolderAndStopsWithItsLauncher(TestBed bed)
       throws Exception {
     PostgresDatabase database = bed.postgres().create("server_jar");
-    try (PackagedServer server = new PackagedServer(folder, environmentFor(database))) {
+    try (PackagedServer server =
+        new PackagedServer(folder, PackagedServer.environmentFor(database))) {
       server.awaitReady();
       String order = placeOrder(server, createProductAndShopKey(server)).getString("id");
       assertThat(database.rows().run("SELECT id FROM customer_order")).containsExactly(order);
@@ -170,7 +155,7 @@ class ServerJarIT {
         assertThat(server.call(OPERATOR_KEY, "GET", page, "").statusCode()).as(page).isEqualTo(200);
       }
 
-      assertThat(outputOfFailedStart(environmentFor(database), 1))
+      assertThat(outputOfFailedStart(PackagedServer.environmentFor(database), 1))
           .singleElement()
           .asString()
           .contains("another Justonce runs");
@@ -216,7 +201,8 @@ class ServerJarIT {
 
   @Test
   void aStartupFailureOfTheApplicationIsPrintedAsTheLastLine(TestBed bed) throws IOException {
-    Map<String, String> variables = environmentFor(bed.postgres().create("server_jar_refused"));
+    Map<String, String> variables =
+        PackagedServer.environmentFor(bed.postgres().create("server_jar_refused"));
     variables.put("JUSTONCE_DB_NAME", "misspelt");
     variables.put("JUSTONCE_DB_START_WAIT", "PT0S");
 
