@@ -1,10 +1,16 @@
 package org.justonce.speed;
 
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import org.justonce.accounting.journal.JournalJobs;
 import org.justonce.it.rig.Site;
 
 /** A server under benchmark, with its own tenant ({@link Shop}) and load-generating clients. */
 final class BenchmarkTarget {
+
+  /** A shorter slice of payments would mostly miss the journal's posting of them. */
+  private static final Duration SHORTEST_PAID_SLICE = JournalJobs.INTERVAL.multipliedBy(2);
 
   private final SpeedSettings settings;
   private final Site system;
@@ -35,15 +41,26 @@ final class BenchmarkTarget {
     ServerJvm.untilCompiled(system.server(), () -> measurePayments().requests());
   }
 
-  /** Takes one measurement ({@link Slice}), which lasts until all resulting events are sent. */
+  /**
+   * Takes one measurement ({@link Slice}), which lasts until all resulting events are sent. Its CPU
+   * times also include the journal's posting of the last payments.
+   */
   Slice measure(Kind requestKind) {
+    Duration length =
+        requestKind == Kind.PAID
+            ? Collections.max(List.of(settings.slice(), SHORTEST_PAID_SLICE))
+            : settings.slice();
     Duration serverCpuBefore = ServerJvm.busy(system.server());
     DatabaseCpuTime databaseCpuBefore = DatabaseCpuTime.of(system.rows());
     long startNs = System.nanoTime();
-    Slice measurement = clients.send(Slice.Limit.of(settings.slice()), requestKind);
+    Slice measurement = clients.send(Slice.Limit.of(length), requestKind);
     shop.awaitEvents();
+    Duration elapsed = Duration.ofNanos(System.nanoTime() - startNs);
+    if (requestKind == Kind.PAID) {
+      shop.awaitJournal();
+    }
     return new Slice(
-        Duration.ofNanos(System.nanoTime() - startNs),
+        elapsed,
         measurement.latenciesNs(),
         ServerJvm.busy(system.server()).minus(serverCpuBefore),
         DatabaseCpuTime.of(system.rows()).since(databaseCpuBefore));
@@ -53,6 +70,7 @@ final class BenchmarkTarget {
     Duration serverCpuBefore = ServerJvm.busy(system.server());
     Slice measurement = paymentMessages.consume("paid-", settings.messages());
     shop.awaitEvents();
+    shop.awaitJournal();
     long outboxDrainMs =
         system
             .rows()

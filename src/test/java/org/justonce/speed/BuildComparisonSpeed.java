@@ -3,8 +3,6 @@ package org.justonce.speed;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -22,9 +20,9 @@ import org.justonce.it.rig.TestArchive;
 /**
  * Benchmarks this build against the WAR that {@code speed.before} names, each with a stand-alone
  * broker, with and without 1 ms of database latency. It also measures this build under overload and
- * with many unpaid orders, and compares startup times. {@link Kind#FIRST} orders have a new
- * idempotency key, and {@link Kind#HOT} orders also share one product. {@code BASKET} orders have
- * three lines, and {@code PAID} orders are then paid. A {@link Slice} is one measurement.
+ * with many unpaid orders. {@link Kind#FIRST} orders have a new idempotency key, and {@link
+ * Kind#HOT} orders also share one product. {@code BASKET} orders have three lines, and {@code PAID}
+ * orders are then paid. A {@link Slice} is one measurement.
  */
 @Tag("speed")
 class BuildComparisonSpeed {
@@ -63,12 +61,9 @@ class BuildComparisonSpeed {
         compare("database on loopback", builds, Kind.BASKET);
         comparePayments("database on loopback", builds);
         for (Site system : systems) {
-          System.out.println(
-              Files.readAllLines(Path.of("/proc/" + system.server().pid() + "/status")).stream()
-                      .filter(line -> line.startsWith("VmRSS"))
-                      .toList()
-                  + " "
-                  + system.server().setup().name());
+          System.out.printf(
+              "%s: %d MiB resident%n",
+              system.server().setup().name(), ServerJvm.residentMiB(system.server()));
         }
         System.out.printf(
             "bytes per order: %s%n",
@@ -81,14 +76,6 @@ class BuildComparisonSpeed {
         System.out.printf(
             "%n== floods ==%n%s",
             new NoisyNeighbourBenchmark(systems.get(0)).runAndReport(settings));
-        systems.get(0).server().stop();
-        measureAndPrint(
-            "starts",
-            3,
-            "now",
-            () -> StartSpeed.again(systems.get(0).server()),
-            "before",
-            () -> StartSpeed.again(systems.get(1).server()));
       }
     }
   }
@@ -196,10 +183,11 @@ class BuildComparisonSpeed {
       Supplier<Slice> baseline) {
     Rounds results = Rounds.of(rounds, Map.of(name, candidate, baselineName, baseline));
     System.out.printf(
-        "%n== %s ==%n%s%s%s",
+        "%n== %s ==%n%s%s%s%s",
         title,
         results.table(),
         results.throughput(name, baselineName).line(),
-        results.p99(name, baselineName).line());
+        results.p99(name, baselineName).line(),
+        results.busy(name, baselineName).line());
   }
 }

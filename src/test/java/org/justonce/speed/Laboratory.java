@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.justonce.it.rig.AppServer;
 import org.justonce.it.rig.BrokerProcess;
-import org.justonce.it.rig.ClassArchive;
 import org.justonce.it.rig.Postgres;
 import org.justonce.it.rig.PostgresDatabase;
 import org.justonce.it.rig.Rows;
@@ -63,11 +62,20 @@ final class Laboratory implements AutoCloseable {
     return new Site(start(withStandAloneBroker(database, archive)), database.rows());
   }
 
-  /** The same with the memory that the jar gives it. */
+  /**
+   * The same with the memory that the jar gives it. This build also gets the jar's compiler
+   * directives, so that a comparison with another build shows what they cost.
+   */
   Site startAsShipped(PostgresDatabase database, Path archive, UnaryOperator<ServerSetup> tuning) {
     ServerSetup setup =
         tuning.apply(withStandAloneBroker(database, archive).with("malloc.arena.max", "2"));
-    return new Site(start(setup, List.of("-Xmx1g")), database.rows());
+    List<String> options = new ArrayList<>(List.of("-Xmx1g"));
+    if (archive.equals(TestArchive.product())) {
+      Path directives = Path.of("liberty/compiler-directives.json").toAbsolutePath();
+      options.add("-XX:+UnlockDiagnosticVMOptions");
+      options.add("-XX:CompilerDirectivesFile=" + directives);
+    }
+    return new Site(start(setup, options), database.rows());
   }
 
   private ServerSetup withStandAloneBroker(PostgresDatabase database, Path archive) {
@@ -109,22 +117,7 @@ final class Laboratory implements AutoCloseable {
         database.rows());
   }
 
-  /** Starts a server in a JVM that shares the classes of one that has been there before. */
-  AppServer startSharingClasses(PostgresDatabase database) throws IOException {
-    Path classes = Files.createTempDirectory("classes").resolve("of-a-server.jsa");
-    ServerSetup setup = ServerSetup.postgres("speed-sharing", TestArchive.product(), database);
-    start(setup, ClassArchive.written(classes)).stop();
-    return start(setup, ClassArchive.read(classes));
-  }
-
-  /** Starts a server in a JVM that does not optimize, as {@code liberty:run} does. */
-  AppServer startForDevelopment(PostgresDatabase database) {
-    return start(
-        ServerSetup.postgres("speed-development", TestArchive.product(), database),
-        List.of("-XX:TieredStopAtLevel=1", "-XX:ReservedCodeCacheSize=240m"));
-  }
-
-  /** The same with everything embedded. */
+  /** Starts a server whose inbox lets some messages pass, with everything embedded. */
   Site startOnDerbyWithOpenInbox() {
     return Site.onDerby(start(ServerSetup.derby("speed-derby", archiveWithOpenInbox())));
   }

@@ -2,6 +2,7 @@ package org.justonce.speed;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -66,6 +67,14 @@ final class ServerJvm {
   /** The processor time that a server has used since its start. */
   static Duration busy(AppServer server) {
     return ProcessHandle.of(server.pid()).orElseThrow().info().totalCpuDuration().orElseThrow();
+  }
+
+  /** The memory that a server's process holds now, as Linux reports it. */
+  static long residentMiB(AppServer server) throws IOException {
+    return Files.readAllLines(Path.of("/proc", String.valueOf(server.pid()), "status")).stream()
+        .filter(line -> line.startsWith("VmRSS"))
+        .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")) / 1024)
+        .sum();
   }
 
   private static double figure(AppServer server, String option, String column) {

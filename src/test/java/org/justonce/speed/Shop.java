@@ -169,6 +169,19 @@ final class Shop {
         .until(() -> rows().count("SELECT COUNT(*) FROM outbox WHERE sent_at IS NULL") == 0);
   }
 
+  /** Waits until all payments are posted. Releases before 1.2.0 have no journal. */
+  void awaitJournal() {
+    if (rows().count("SELECT COUNT(*) FROM pg_tables WHERE tablename = 'journal_entry'") > 0) {
+      await()
+          .pollInterval(Duration.ofMillis(250))
+          .atMost(Duration.ofMinutes(5))
+          .until(
+              () ->
+                  rows().count("SELECT COUNT(*) FROM journal_entry WHERE entry_number IS NULL")
+                      == 0);
+    }
+  }
+
   /** How many keys of the shop the database knows. */
   long keys() {
     return rows().count("SELECT COUNT(*) FROM idempotency_record WHERE tenant = ?", tenant);

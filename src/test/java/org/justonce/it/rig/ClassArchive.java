@@ -24,12 +24,9 @@ public final class ClassArchive {
 
   /** The options of a JVM that shares the classes; none as long as there is no archive. */
   public static List<String> read() {
-    return Files.exists(file()) ? read(file()) : List.of();
-  }
-
-  /** The options of a JVM that shares the classes of the file. */
-  public static List<String> read(Path file) {
-    return List.of(UNLOCK, DESPITE_THE_AGENT, "-XX:SharedArchiveFile=" + file);
+    return Files.exists(file())
+        ? List.of(UNLOCK, DESPITE_THE_AGENT, "-XX:SharedArchiveFile=" + file())
+        : List.of();
   }
 
   /** The options of a JVM that archives its classes when it ends. */
