@@ -6,8 +6,9 @@
  * <p>{@link org.justonce.speed.SpeedSettings} lists the {@code -Dspeed} options and their defaults.
  * Ten million stored keys take 8 GB and 15 minutes. {@code DatabaseOnlySpeed} needs {@code
  * pgbench}, and {@code GatewaySpeed} needs {@code redis-server}. For {@code speed.before}, run
- * {@code ./mvnw package -Pserver -DskipTests} in a clone at the other commit. {@code BaselineSpeed} measures
- * that WAR too, but without the garbage collector and huge page options of {@code jvm.options}.
+ * {@code ./mvnw package -Pserver -DskipTests} in a clone at the other commit. {@code BaselineSpeed}
+ * measures that WAR too, but without the garbage collector and huge page options of {@code
+ * jvm.options}.
  *
  * <p>The variants take turns, and each round starts with a different one. The output has requests
  * per second, p50 and p99 for each round, then the median and range of each ratio. Clients,
