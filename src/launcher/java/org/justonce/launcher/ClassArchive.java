@@ -1,7 +1,7 @@
 package org.justonce.launcher;
 
-import com.sun.management.OperatingSystemMXBean;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -10,7 +10,10 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
+import javax.management.JMException;
+import javax.management.ObjectName;
 
 /**
  * The server's classes in a class data sharing (AppCDS) archive, which shortens later starts. A
@@ -65,17 +68,27 @@ final class ClassArchive {
             System.getenv("JVM_ARGS"),
             System.getenv("JDK_JAVA_OPTIONS"),
             System.getenv("JAVA_TOOL_OPTIONS"));
-    long memory =
-        ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
     long freeDisk = data.libertyDir().toFile().getUsableSpace();
-    return Optional.of(classes).filter(it -> it.isUsable(operatorOptions, memory, freeDisk));
+    return Optional.of(classes)
+        .filter(it -> it.isUsable(operatorOptions, ClassArchive::memoryBytes, freeDisk));
+  }
+
+  /** The memory of the machine or the container; 0 if the JVM does not tell. */
+  private static long memoryBytes() {
+    try {
+      ObjectName system = new ObjectName(ManagementFactory.OPERATING_SYSTEM_MXBEAN_NAME);
+      return (Long)
+          ManagementFactory.getPlatformMBeanServer().getAttribute(system, "TotalMemorySize");
+    } catch (JMException e) {
+      return 0;
+    }
   }
 
   /** Whether the operator leaves class sharing to us, and the archive exists or has room. */
-  boolean isUsable(String operatorOptions, long memoryBytes, long freeDiskBytes) {
+  boolean isUsable(String operatorOptions, LongSupplier memoryBytes, long freeDiskBytes) {
     return !SHARING_OPTION.matcher(operatorOptions).find()
         && (Files.exists(archive)
-            || (memoryBytes > MIN_MEMORY_BYTES && freeDiskBytes > MIN_FREE_DISK_BYTES));
+            || (memoryBytes.getAsLong() > MIN_MEMORY_BYTES && freeDiskBytes > MIN_FREE_DISK_BYTES));
   }
 
   /** Deletes outdated archives, and returns the options for the server's JVM. */
@@ -91,14 +104,14 @@ final class ClassArchive {
   }
 
   /** Calls {@link #writeIfMissing} in a thread that gives up when the launcher exits. */
-  void writeInBackground() {
-    Thread writer = new Thread(this::writeIfMissing, "justonce-class-archive");
+  void writeInBackground(PrintStream errors) {
+    Thread writer = new Thread(() -> writeIfMissing(errors), "justonce-class-archive");
     writer.setDaemon(true);
     writer.start();
   }
 
   /** Writes the archive unless it exists. If the JVM fails to, {@code dump.log} says why. */
-  void writeIfMissing() {
+  void writeIfMissing(PrintStream errors) {
     if (Files.exists(archive)) {
       return;
     }
@@ -112,7 +125,7 @@ final class ClassArchive {
       }
       Files.deleteIfExists(unfinished);
     } catch (IOException e) {
-      System.err.println("Justonce has not archived its classes for a faster start: " + e);
+      errors.println("Justonce has not archived its classes for a faster start: " + e);
     }
   }
 

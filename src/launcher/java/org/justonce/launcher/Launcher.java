@@ -116,7 +116,7 @@ public final class Launcher {
         folder.recordDatabaseKind();
         folder.restrictStorePermissions();
         System.err.println(readyMessage);
-        classes.ifPresent(ClassArchive::writeInBackground);
+        classes.ifPresent(archive -> archive.writeInBackground(System.err));
       }
       return server.awaitExit();
     } catch (IOException e) {

@@ -42,7 +42,7 @@ class ClassArchiveTest {
 
   private void runServerThatLists(String classList) throws IOException {
     Files.writeString(Path.of(optionOfNextStart().replace(LISTING_OPTION, "")), classList);
-    archive().writeIfMissing();
+    archive().writeIfMissing(System.err);
   }
 
   @ParameterizedTest
@@ -57,7 +57,7 @@ class ClassArchiveTest {
   })
   void anArchiveIsWrittenOnlyWithRoomForItAndWithoutTheOperatorsOwnSharing(
       String options, long memoryMiB, long freeDiskMiB, boolean isWritten) throws IOException {
-    assertThat(archive().isUsable(options, memoryMiB << 20, freeDiskMiB << 20))
+    assertThat(archive().isUsable(options, () -> memoryMiB << 20, freeDiskMiB << 20))
         .isEqualTo(isWritten);
   }
 
@@ -74,7 +74,7 @@ class ClassArchiveTest {
     assertThat(option).startsWith(SHARING_OPTION);
     Path file = Path.of(option.replace(SHARING_OPTION, ""));
     assertThat(file).isNotEmptyFile();
-    assertThat(archive().isUsable("", 0, 0)).as("reading it takes no room").isTrue();
+    assertThat(archive().isUsable("", () -> 0, 0)).as("reading it takes no room").isTrue();
 
     Files.setLastModifiedTime(serverJar, FileTime.fromMillis(0));
     assertThat(optionOfNextStart()).startsWith(LISTING_OPTION);
