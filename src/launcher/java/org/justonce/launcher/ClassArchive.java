@@ -31,6 +31,12 @@ final class ClassArchive {
   /** The archive takes about 170 MB, and must leave room for the data and logs. */
   private static final long MIN_FREE_DISK_BYTES = 1L << 30;
 
+  /** From here on, an exit status is that of a signal, which the JVM gets when the node stops. */
+  private static final int FIRST_SIGNAL_STATUS = 128;
+
+  private static final String FAILURE =
+      "Justonce has not archived its classes for a faster start: ";
+
   private static final Pattern SHARING_OPTION =
       Pattern.compile("-Xshare|-XX:\\S*(Shared|Archive|AOT|ClassList)");
 
@@ -110,7 +116,7 @@ final class ClassArchive {
     writer.start();
   }
 
-  /** Writes the archive unless it exists. If the JVM fails to, {@code dump.log} says why. */
+  /** Writes the archive unless it exists. A failure is one line on {@code errors}. */
   void writeIfMissing(PrintStream errors) {
     if (Files.exists(archive)) {
       return;
@@ -118,14 +124,17 @@ final class ClassArchive {
     // The name is unique, because the JVM of a killed launcher may still be writing.
     Path unfinished = folder.resolve(UUID.randomUUID() + ".unfinished");
     try {
-      if (dump(unfinished) == 0) {
+      int status = dump(unfinished);
+      if (status == 0) {
         // JDK 17 makes the file read-only, which would keep an upgrade on Windows from deleting it.
         unfinished.toFile().setWritable(true);
         Files.move(unfinished, archive, StandardCopyOption.ATOMIC_MOVE);
+      } else if (status < FIRST_SIGNAL_STATUS) {
+        errors.println(FAILURE + "see " + folder.resolve("dump.log"));
       }
       Files.deleteIfExists(unfinished);
     } catch (IOException e) {
-      errors.println("Justonce has not archived its classes for a faster start: " + e);
+      errors.println(FAILURE + e);
     }
   }
 
@@ -156,13 +165,14 @@ final class ClassArchive {
 
   /**
    * Leaves out the WAR's own classes, which the JVM cannot find in it, and the last line, which the
-   * server may still be writing.
+   * server may still be writing. Paths become relative, because the JVM ends one at a space.
    */
   private List<String> archivableClasses() throws IOException {
     String list = new String(Files.readAllBytes(classList), StandardCharsets.UTF_8);
     return list.substring(0, list.lastIndexOf('\n') + 1)
         .lines()
         .filter(line -> !line.endsWith(".war"))
+        .map(line -> line.replaceFirst(" source: .*/wlp/", " source: ../"))
         .toList();
   }
 }

@@ -1,8 +1,11 @@
 package org.justonce.launcher;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -22,6 +25,7 @@ class ClassArchiveTest {
   private static final String LISTING_OPTION = "-XX:DumpLoadedClassList=";
   private static final String SHARING_OPTION = "-XX:SharedArchiveFile=";
 
+  private final ByteArrayOutputStream errors = new ByteArrayOutputStream();
   private Path folder;
   private Path serverJar;
 
@@ -42,7 +46,7 @@ class ClassArchiveTest {
 
   private void runServerThatLists(String classList) throws IOException {
     Files.writeString(Path.of(optionOfNextStart().replace(LISTING_OPTION, "")), classList);
-    archive().writeIfMissing(System.err);
+    archive().writeIfMissing(new PrintStream(errors, true, UTF_8));
   }
 
   @ParameterizedTest
@@ -85,6 +89,7 @@ class ClassArchiveTest {
   void aFailureLeavesItsReasonAndNoArchive() throws IOException {
     runServerThatLists("shop/Page id: 2 super: 1 source: /lib/missing.jar\n");
 
+    assertThat(errors.toString(UTF_8)).contains(folder.resolve("dump.log").toString());
     assertThat(folder.resolve("dump.log")).content().contains("class list format error");
     assertThat(optionOfNextStart()).startsWith(LISTING_OPTION);
   }

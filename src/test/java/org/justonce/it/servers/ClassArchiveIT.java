@@ -41,8 +41,8 @@ class ClassArchiveIT {
         Map.of(
             "JUSTONCE_BOOTSTRAP_OPS_KEY",
             ServerJarIT.OPERATOR_KEY,
-            "JUSTONCE_HTTP_DRAIN",
-            "PT0S",
+            "JUSTONCE_DATA_DIR",
+            "my data",
             "JVM_ARGS",
             "-XX:TieredStopAtLevel=1 -Xlog:class+load:file=" + loadedClasses + "::filecount=0");
     try (PackagedServer server = new PackagedServer(folder, variables)) {
@@ -56,7 +56,7 @@ class ClassArchiveIT {
   }
 
   private void damageTheArchive() throws IOException {
-    try (Stream<Path> files = Files.list(folder.resolve("justonce-data/wlp/class-archive"))) {
+    try (Stream<Path> files = Files.list(folder.resolve("my data/wlp/class-archive"))) {
       Path archive = files.filter(file -> file.toString().endsWith(".jsa")).findAny().orElseThrow();
       try (RandomAccessFile bytes = new RandomAccessFile(archive.toFile(), "rw")) {
         bytes.seek(bytes.length() / 4);
