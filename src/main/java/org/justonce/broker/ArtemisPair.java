@@ -64,10 +64,10 @@ final class ArtemisPair {
    * Returns this pair, plus the other factory's pair if that has a separate adapter for the same
    * brokers. WildFly gives each factory its own adapter.
    */
+  @SuppressWarnings("ReferenceEquality") // Separate adapters with the same properties are equal.
   List<ArtemisPair> withAdapterOf(ConnectionFactory other) throws ReflectiveOperationException {
     return of(other)
-        // Compare by identity, because adapters with the same properties are equal.
-        .filter(otherPair -> !Objects.equals(otherPair.adapter, adapter))
+        .filter(otherPair -> otherPair.adapter != adapter)
         .filter(
             otherPair ->
                 otherPair.parametersByAddress.keySet().equals(parametersByAddress.keySet()))
