@@ -61,7 +61,8 @@ abstract class StreamsContract {
   final Site app;
 
   StreamsContract(TestBed bed, ServerKind kind, UnaryOperator<ServerSetup> customizer) {
-    String name = "streams_" + kind.name().toLowerCase(Locale.ROOT);
+    // Two subclasses use Open Liberty, and they can run at the same time.
+    String name = getClass().getSimpleName().toLowerCase(Locale.ROOT);
     PostgresDatabase database = bed.postgres().create(name);
     ServerSetup setup =
         ServerSetup.postgres(name, TestArchive.product(), database)
