@@ -167,17 +167,20 @@ class GrowthIT {
   }
 
   /**
-   * Also fills the metadata index, because the server does not index orders inserted by SQL. All
-   * orders with a customer are also indexed under one e-mail address.
+   * Also fills the metadata index with each customer's value and word. The server would take
+   * minutes for the young shop's entries, and would not look for the older orders. All orders with
+   * a customer are also indexed under one e-mail address.
    */
   private void growTo(int orders) {
     orderGenerator.growLinkedTo(orders);
     rows.run(
         """
         INSERT INTO order_metadata_index
-        SELECT id, key, left(encode(sha256(convert_to(value, 'UTF8')), 'hex'), 32), created_at
-        FROM customer_order, LATERAL (VALUES ('customer', metadata::json ->> 'customer'),
-          ('email', 'regular@example.org')) AS entries (key, value)
+        SELECT id, COALESCE(key, ',' || hash), hash, created_at
+        FROM customer_order, LATERAL (SELECT metadata::json ->> 'customer') AS buyer (customer),
+          LATERAL (VALUES ('customer', customer), (NULL, 'WORD customer,' || upper(customer)),
+            ('email', 'regular@example.org')) AS entries (key, value),
+          left(encode(sha256(convert_to(value, 'UTF8')), 'hex'), 32) AS hash
         WHERE metadata LIKE '%customer%' ON CONFLICT DO NOTHING""");
     rows.run("VACUUM ANALYZE order_metadata_index");
   }
