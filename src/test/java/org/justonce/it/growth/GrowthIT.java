@@ -147,9 +147,9 @@ class GrowthIT {
   }
 
   /**
-   * A connection's first insert of a payment reads over 200 pages of PostgreSQL's catalog, and the
-   * pool may open a connection at any time. So each login tries one insert, which is not counted,
-   * and which the foreign key rejects.
+   * A connection's first insert of a payment or journal entry reads over 100 pages of PostgreSQL's
+   * catalog, and the pool may open a connection at any time. So each login tries both inserts,
+   * which are not counted, and which the payment's foreign key rolls back.
    */
   private void warmUpNewConnections() {
     rows.run(
@@ -157,6 +157,8 @@ class GrowthIT {
         CREATE FUNCTION warm_up() RETURNS event_trigger LANGUAGE plpgsql SECURITY DEFINER AS $$
         BEGIN
           IF session_user = '%s' THEN
+            INSERT INTO journal_entry (id, booked_at, kind, subject, source_id, amount_minor, currency)
+            SELECT id, now(), 'PAYMENT', 'PAYMENT', id, 1, 'EUR' FROM gen_random_uuid() id;
             INSERT INTO payment (id, provider, provider_ref, status, order_id, claimed_order_id, amount_minor, currency, door, recorded_at)
             SELECT id, 'none', id, 'APPLIED', id, id, 1, 'EUR', 'API', now() FROM gen_random_uuid() id ON CONFLICT DO NOTHING;
           END IF;
