@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -41,6 +42,34 @@ class FaceletsTagsTest {
                       .content(UTF_8)
                       .doesNotContain(".anyMatch(", ".allMatch(", ".noneMatch("));
     }
+  }
+
+  /**
+   * On WildFly and Payara, a variable that is set while the view is built hides a loop variable of
+   * the same name, also inside a tag or an included file.
+   */
+  @Test
+  void noLoopVariableSharesItsNameWithABuildTimeVariable() throws IOException {
+    List<String> buildTime =
+        namesInPages("<(?:c:\\w+\\s[^>]*?\\bvar|ui:param\\s[^>]*?\\bname)=\"(\\w+)\"");
+    List<String> loops = namesInPages("<(?!c:)\\w+:\\w+\\s[^>]*?\\bvar=\"(\\w+)\"");
+    List<String> loopStatuses = namesInPages("<(?!c:)\\w+:\\w+\\s[^>]*?\\bvarStatus=\"(\\w+)\"");
+
+    assertThat(buildTime)
+        .isNotEmpty()
+        .doesNotContainAnyElementsOf(loopStatuses)
+        .doesNotContainAnyElementsOf(loops);
+  }
+
+  private static List<String> namesInPages(String regex) throws IOException {
+    Pattern pattern = Pattern.compile(regex);
+    List<String> names = new ArrayList<>();
+    try (Stream<Path> files = Files.walk(WEBAPP)) {
+      for (Path page : files.filter(file -> file.toString().endsWith(".xhtml")).toList()) {
+        pattern.matcher(Files.readString(page)).results().forEach(each -> names.add(each.group(1)));
+      }
+    }
+    return names;
   }
 
   @Test
