@@ -44,7 +44,7 @@ class ConsoleRolesIT {
         Answer response =
             mayOpen
                 ? console.submit(
-                    page, form.group(1), form.group(2).replace("#{place}", "0"), Map.of())
+                    page, form.group(1), form.group(2).replaceAll("#\\{\\w+}", "0"), Map.of())
                 : console.sending(page, form.group(1), null, Map.of()).send();
         String operation = page + " " + form.group(1);
         assertThat(response.status())
