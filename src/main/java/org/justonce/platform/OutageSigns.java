@@ -45,9 +45,13 @@ final class OutageSigns {
     if (SqlFailures.classify(thrown) == StoreFailure.UNAVAILABLE) {
       return !SqlFailures.hasState(thrown, SqlDialect::isTimeLimit) && !isOfOneStatement(thrown);
     }
-    // This is all that Open Liberty says of a connection that is lost during a commit.
-    return causes(thrown).stream().anyMatch(HeuristicMixedException.class::isInstance)
-        && !ofBroker(thrown);
+    return causes(thrown).stream().anyMatch(OutageSigns::isInterruptedCommit) && !ofBroker(thrown);
+  }
+
+  /** This is all that Open Liberty and Payara say of a connection that is lost during a commit. */
+  private static boolean isInterruptedCommit(Throwable cause) {
+    return cause instanceof HeuristicMixedException
+        || cause.toString().contains("XAException: jakarta.resource.spi.LocalTransactionException");
   }
 
   static boolean ofBroker(Throwable thrown) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import jakarta.jms.InvalidDestinationRuntimeException;
 import jakarta.persistence.PersistenceException;
 import jakarta.transaction.HeuristicMixedException;
+import jakarta.transaction.SystemException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.sql.SQLException;
@@ -16,6 +17,7 @@ import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import javax.net.ssl.SSLHandshakeException;
+import javax.transaction.xa.XAException;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -61,6 +63,17 @@ class OutageLogTest {
         .containsExactly(
             "Cannot deliver 7. Cause: SQLState 08006, Connection reset",
             "A commit failed. Cause: jakarta.transaction.HeuristicMixedException");
+    assertThat(lines.records()).allMatch(line -> line.getThrown() == null);
+  }
+
+  /** Payara keeps only the text of the driver's exception. */
+  @Test
+  void aConnectionThatPayaraLosesDuringACommitIsOneLineWithoutAStackTrace() {
+    String cause = "jakarta.resource.spi.LocalTransactionException: An I/O error occurred";
+    log.warn("A commit failed", new SystemException().initCause(new XAException(cause)));
+
+    assertThat(lines.messages())
+        .containsExactly("A commit failed. Cause: javax.transaction.xa.XAException: " + cause);
     assertThat(lines.records()).allMatch(line -> line.getThrown() == null);
   }
 
