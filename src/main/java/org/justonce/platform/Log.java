@@ -90,7 +90,8 @@ public final class Log {
           if (line.getLevel().intValue() < Level.INFO.intValue()) {
             return true;
           }
-          if (OutageSigns.isLostConnection(line.getThrown())) {
+          if (OutageSigns.isLostConnection(line.getThrown())
+              || OutageSigns.ofDatabase(line.getThrown())) {
             line.setMessage(line(withCause(line.getMessage(), line.getThrown())));
             line.setThrown(null);
           }

@@ -45,11 +45,15 @@ final class OutageSigns {
     if (SqlFailures.classify(thrown) == StoreFailure.UNAVAILABLE) {
       return !SqlFailures.hasState(thrown, SqlDialect::isTimeLimit) && !isOfOneStatement(thrown);
     }
-    return causes(thrown).stream().anyMatch(OutageSigns::isInterruptedCommit) && !ofBroker(thrown);
+    return causes(thrown).stream().anyMatch(OutageSigns::isInterruptedCompletion)
+        && !ofBroker(thrown);
   }
 
-  /** This is all that Open Liberty and Payara say of a connection that is lost during a commit. */
-  private static boolean isInterruptedCommit(Throwable cause) {
+  /**
+   * This is all that Open Liberty and Payara say of a connection that is lost during a commit or a
+   * rollback.
+   */
+  private static boolean isInterruptedCompletion(Throwable cause) {
     return cause instanceof HeuristicMixedException
         || cause.toString().contains("XAException: jakarta.resource.spi.LocalTransactionException");
   }

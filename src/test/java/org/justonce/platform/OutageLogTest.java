@@ -113,6 +113,24 @@ class OutageLogTest {
   }
 
   @Test
+  void aCondensedLogShortensAClosedConnectionButNotARejectedStatement() {
+    String name = OutageLogTest.class.getName();
+    Log.condense(name);
+    try {
+      Logger server = Logger.getLogger(name);
+      server.log(Level.SEVERE, "No rollback", new SQLException("Closed", "08003"));
+      server.log(Level.SEVERE, "No commit", new SQLException("Duplicate", "23505"));
+    } finally {
+      Log.leaveNothingOut(name);
+    }
+
+    assertThat(lines.messages())
+        .containsExactly("No rollback. Cause: SQLState 08003, Closed", "No commit");
+    assertThat(lines.records().get(0).getThrown()).isNull();
+    assertThat(lines.records().get(1).getThrown()).hasMessage("Duplicate");
+  }
+
+  @Test
   void aCondensedLogKeepsEachCauseAndItsOtherFilter() {
     String name = OutageLogTest.class.getName();
     Logger client = Logger.getLogger(name);

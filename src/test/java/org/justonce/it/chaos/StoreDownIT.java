@@ -208,13 +208,13 @@ class StoreDownIT {
   }
 
   @Test
-  void whatRunsByItselfTellsOfAnOutageAtItsBeginAndAtItsEndOnly() {
+  void whatRunsByItselfTellsOfAnOutageAtItsBeginAndAtItsEndOnly() throws SQLException {
     await("an earlier outage is over")
         .until(
             () -> lines(0, "database is unavailable") == lines(0, "database is available again"));
     int begin = site.server().log().length();
     IncidentLog log = new IncidentLog(List.of(site));
-    proxy.cut();
+    cutDuringACommitAndAQuery();
     await("the work has met the outage")
         .until(() -> lines(begin, "The database is unavailable: ") == 1);
     await("so has the fail-fast switch")
@@ -235,6 +235,32 @@ class StoreDownIT {
     assertThat(lines(begin, "The database is unavailable: ")).isOne();
     await().until(() -> lines(begin, "Accepting protected operations again") == 1);
     assertThat(site.server().log()).doesNotContain("CNTR0020E");
+  }
+
+  /** Each server reports a connection that is lost while in use in a way of its own. */
+  private void cutDuringACommitAndAQuery() throws SQLException {
+    site.rows()
+        .run(
+            """
+            CREATE FUNCTION slow_commit() RETURNS trigger LANGUAGE plpgsql AS
+            'BEGIN PERFORM pg_sleep(5); RETURN NULL; END';
+            CREATE CONSTRAINT TRIGGER slow_commit AFTER DELETE ON inbox
+            DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION slow_commit();
+            INSERT INTO inbox (consumer, message_id, body_hash, received_at)
+            VALUES ('old', 'old', '', now() - interval '1 year')""");
+    String slowCommits =
+        """
+        SELECT COUNT(*) FROM pg_stat_activity
+        WHERE datname = current_database() AND wait_event = 'PgSleep'""";
+    await("the purge commits").until(() -> site.rows().count(slowCommits) == 1);
+    try (Connection holder = database.dataSource().getConnection();
+        Statement lock = holder.createStatement()) {
+      holder.setAutoCommit(false);
+      lock.execute("LOCK TABLE outbox");
+      await("the relay queries the outbox").until(() -> site.waitingForLocks() > 0);
+      proxy.cut();
+      holder.rollback();
+    }
   }
 
   /** In the middle of a transaction; the container keeps that in mind until the call has ended. */

@@ -16,15 +16,6 @@ public final class IncidentLog {
   /** The classes that tests add to the WAR log lines of their own. */
   private static final String OF_THE_TEST = "org.justonce.it.archive.";
 
-  /**
-   * Payara logs a stack trace of its own for a commit that the fault interrupts. It stays in the
-   * log, because nothing else has the driver's exception, and it counts as one line.
-   */
-  private static final Pattern PAYARA_COMMIT_TRACE =
-      Pattern.compile(
-          "(?<=RAR5031:System Exception)\\s+jakarta\\.resource\\.spi\\.LocalTransactionException.*"
-              + "(?:\\R(?:\\t|Caused by: ).*)*+");
-
   private final List<Start> starts;
 
   private record Start(AppServer server, int inConsole, int inFile) {
@@ -71,13 +62,7 @@ public final class IncidentLog {
                                   .isEqualTo(
                                       output.split(system + " is unavailable: ").length - 1)));
       for (String output : start.outputs()) {
-        List<String> lines =
-            PAYARA_COMMIT_TRACE
-                .matcher(output)
-                .replaceAll("")
-                .lines()
-                .filter(line -> !line.contains(OF_THE_TEST))
-                .toList();
+        List<String> lines = output.lines().filter(line -> !line.contains(OF_THE_TEST)).toList();
         System.out.printf("%s, %s: %d log lines%n", system, fault, lines.size());
         assertThat(lines).as("%s:%n%s", fault, output).hasSizeLessThan(MAX_LINES);
       }
