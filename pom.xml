@@ -6,7 +6,7 @@
 
   <groupId>org.justonce</groupId>
   <artifactId>justonce</artifactId>
-  <version>1.3.0</version>
+  <version>2.0.0</version>
   <packaging>war</packaging>
   <name>Justonce</name>
   <description>Orders and payments in which every business effect happens exactly once.</description>
@@ -15,10 +15,7 @@
   </licenses>
 
   <properties>
-    <!-- the oldest Java of the applications and servers that run our jars. CI and the container image use 25 -->
-    <maven.compiler.release>17</maven.compiler.release>
-    <!-- the oldest JDK that can run this build; the profile lint raises it -->
-    <oldest-jdk>${maven.compiler.release}</oldest-jdk>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
@@ -292,7 +289,10 @@
             <configuration>
               <rules>
                 <requireMavenVersion><version>[3.10,4)</version></requireMavenVersion>
-                <requireJavaVersion><version>[${oldest-jdk},)</version></requireJavaVersion>
+                <requireJavaVersion>
+                  <version>[${maven.compiler.release},)</version>
+                  <message>Justonce needs JDK ${maven.compiler.release} or newer. Point JAVA_HOME to one.</message>
+                </requireJavaVersion>
                 <requirePluginVersions/>
                 <banDuplicatePomDependencyVersions/>
                 <bannedDependencies>
@@ -785,7 +785,6 @@
     <!-- test-compile -Plint: format and Error Prone. It has a folder of its own, so that it also checks what other builds have compiled -->
     <profile>
       <id>lint</id>
-      <properties><oldest-jdk>25</oldest-jdk></properties>
       <build>
         <directory>${project.basedir}/target/lint</directory>
         <plugins>

@@ -1,5 +1,5 @@
 apiVersion: v2
 name: justonce
 description: Orders and payments in which every business effect happens exactly once
-version: 1.3.0
-appVersion: 1.3.0
+version: 2.0.0
+appVersion: 2.0.0

@@ -17,7 +17,7 @@ import org.justonce.platform.Log;
 public class Version {
 
   /** The version in pom.xml; a test checks that they are equal. */
-  public static final String NUMBER = "1.3.0";
+  public static final String NUMBER = "2.0.0";
 
   @Inject private Figures gauges;
 

@@ -86,6 +86,7 @@ final class ServletOutput {
   }
 
   /** Resolves the target of a redirect as a server does. Unlike URI, URL accepts any character. */
+  @SuppressWarnings("deprecation")
   private String absolute(String location) {
     String base = request.getRequestURL().toString();
     try {

@@ -30,6 +30,7 @@ class RequestHeadersFuzz {
   }
 
   /** What is no URL leads nowhere. */
+  @SuppressWarnings("deprecation") // Servers parse with URL, which accepts more than URI.
   private static String pathAt(String host) {
     try {
       return new URL("http://" + host + PATH).getFile();

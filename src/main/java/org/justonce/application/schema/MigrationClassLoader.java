@@ -20,6 +20,7 @@ final class MigrationClassLoader extends ClassLoader {
   }
 
   @Override
+  @SuppressWarnings("deprecation") // URI rejects the spaces that some servers leave in their URLs.
   public Enumeration<URL> getResources(String name) throws IOException {
     List<URL> folders = new ArrayList<>();
     for (URL marker : Collections.list(super.getResources(name + MARKER))) {
