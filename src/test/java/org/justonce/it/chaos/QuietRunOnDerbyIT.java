@@ -32,7 +32,7 @@ class QuietRunOnDerbyIT extends QuietRunContract {
   QuietRunOnDerbyIT(TestBed bed) {
     super(
         Site.onDerby(bed.start(ServerSetup.derby("quiet-derby", bed.testArchive()))),
-        "Using Derby 10.16 which is newer than the version Flyway has been verified with");
+        "Using Derby 10.17 which is newer than the version Flyway has been verified with");
   }
 
   static LongStream seeds() {
