@@ -142,7 +142,16 @@ distributionUrlNameMain="${distributionUrlNameMain%-bin}"
 MAVEN_USER_HOME="${MAVEN_USER_HOME:-${HOME}/.m2}"
 MAVEN_HOME="${MAVEN_USER_HOME}/wrapper/dists/${distributionUrlNameMain-}/$(hash_string "$distributionUrl")"
 
-# Justonce's addition to this script: DevelopmentServer checks the ports and folders of liberty:run and liberty:dev,
+# Justonce's first addition to this script: liberty:run and the demos run no phase in which Maven could check the JDK.
+require_jdk_25() {
+  set_java_home || exit 1
+  java_version="$("$JAVACMD" -version 2>&1 | sed -n 's/.* version "\([^"]*\)".*/\1/p')"
+  [ -z "$java_version" ] || [ "${java_version%%[!0-9]*}" -ge 25 ] ||
+    die "Justonce needs JDK 25 or newer, but $JAVACMD is version $java_version. Point JAVA_HOME to a JDK 25."
+}
+require_jdk_25
+
+# The second addition: DevelopmentServer checks the ports and folders of liberty:run and liberty:dev,
 # and shortens their output. On Windows, and with MVNW_VERBOSE or -X, Maven runs by itself.
 exec_development_server() {
   case "$(uname) $* " in
@@ -151,9 +160,8 @@ exec_development_server() {
   *) return 0 ;;
   esac
   unset MVNW_USERNAME MVNW_PASSWORD MVNW_REPOURL || :
-  set_java_home
   project="${0%/*}"
-  (cd "$project" && "$JAVACCMD" -J-XX:TieredStopAtLevel=1 -encoding UTF-8 -proc:none -d .mvn/target \
+  (cd "$project" && "$JAVACCMD" -J-XX:TieredStopAtLevel=1 -d .mvn/target \
     -sourcepath "src/launcher/java:src/main/java" src/launcher/java/org/justonce/launcher/DevelopmentServer.java)
   exec "$JAVACMD" -XX:TieredStopAtLevel=1 -Xmx32m -classpath "$project/.mvn/target" org.justonce.launcher.DevelopmentServer \
     "$project" "$MAVEN_HOME/bin/$MVN_CMD" "$@"

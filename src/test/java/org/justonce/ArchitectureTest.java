@@ -458,6 +458,8 @@ class ArchitectureTest {
         // it speaks before there is a server
         .doNotHaveFullyQualifiedName(ROOT + "launcher.Launcher")
         .and()
+        .doNotHaveFullyQualifiedName(ROOT + "launcher.JavaVersionCheck")
+        .and()
         .doNotHaveFullyQualifiedName(ROOT + "launcher.DevelopmentServer")
         .and()
         .doNotHaveFullyQualifiedName(ROOT + "demo.Demo")

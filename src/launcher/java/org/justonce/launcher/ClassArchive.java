@@ -126,8 +126,6 @@ final class ClassArchive {
     try {
       int status = dump(unfinished);
       if (status == 0) {
-        // JDK 17 makes the file read-only, which would keep an upgrade on Windows from deleting it.
-        unfinished.toFile().setWritable(true);
         Files.move(unfinished, archive, StandardCopyOption.ATOMIC_MOVE);
       } else if (status < FIRST_SIGNAL_STATUS) {
         errors.println(FAILURE + "see " + folder.resolve("dump.log"));

@@ -13,7 +13,7 @@ import java.util.logging.LogManager;
 import java.util.logging.Logger;
 import org.justonce.setting.CheckReport;
 
-/** The main class of the executable jar. If the start fails, the last line of output says why. */
+/** The commands of the executable jar. If the start fails, the last line of output says why. */
 public final class Launcher {
 
   private static final String USAGE =

@@ -19,10 +19,7 @@ import org.justonce.it.rig.OwnServers;
 @Tag("proof")
 class ClassArchiveIT {
 
-  /** JDK 17 can list only its own classes for an archive. */
-  private static final String SHARED_CLASS =
-      (Runtime.version().feature() == 17 ? "java.sql.Connection" : "org.jboss.weld.Container")
-          + " source: shared objects file";
+  private static final String SHARED_CLASS = "org.jboss.weld.Container source: shared objects file";
 
   @TempDir private Path folder;
 
