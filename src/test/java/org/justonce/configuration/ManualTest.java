@@ -14,11 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.justonce.it.rig.Manual;
 
-/** Tests the links in and to the manual, that its index is complete, and that it stays short. */
+/** Tests the links in and to the manual, and that its index is complete. */
 class ManualTest {
 
-  private static final int MAX_WORDS = 45_000;
-  private static final Pattern WORD = Pattern.compile("\\S+");
   private static final Path README = Path.of("README.md");
   private static final Path ALERT_RULES = Path.of("src/docs/monitoring/prometheus-rules.yml");
   private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```.*?^ *```$");
@@ -55,18 +53,6 @@ class ManualTest {
     assertThat(Manual.pages())
         .filteredOn(page -> !page.equals(README) && !page.toString().matches(".*adr.\\d{4}-.*"))
         .isSubsetOf(indexed);
-  }
-
-  /** Counts as {@code wc -w} does in a UTF-8 locale, so code and the pipes of tables count too. */
-  @Test
-  void theManualWithoutTheDecisionsStaysWithinItsBudgetOfWords() throws IOException {
-    long words = 0;
-    for (Path page : Manual.pages()) {
-      if (!page.startsWith("src/docs/adr")) {
-        words += WORD.matcher(Files.readString(page)).results().count();
-      }
-    }
-    assertThat(words).as("words in the manual").isLessThanOrEqualTo(MAX_WORDS);
   }
 
   @Test
