@@ -3,18 +3,21 @@ package org.justonce.messaging;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
-import java.util.Map;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * Finds the charset that a bytes message declares. JMS has no header for it, so each client and
- * bridge has its own property: {@code contentType}, {@code Content_HYPHEN_Type}, {@code
- * CamelCharsetName}, {@code MM_MESSAGE_ENCODING}, {@code JMS_IBM_Character_Set}. These properties
- * are recognised by the ends of their names.
+ * Finds the charset that a bytes message declares: by name, in its content type, or by IBM MQ's
+ * number (CCSID). JMS has no header for these, so each client and bridge has its own property:
+ * {@code contentType}, {@code Content_HYPHEN_Type}, {@code CamelCharsetName}, {@code
+ * MM_MESSAGE_ENCODING}. The inbox hashes the decoded text, so to recognize other properties would
+ * change the hashes of stored messages.
  */
 final class DeclaredCharset {
   /** The property that senders are advised to use. It takes precedence over all others. */
@@ -23,25 +26,6 @@ final class DeclaredCharset {
   /** IBM's providers always set this property, so it has the lowest precedence. */
   private static final String IBM_PROPERTY = "JMS_IBM_Character_Set";
 
-  /** IBM's charset numbers (CCSIDs) for Unicode, which Java does not know. */
-  private static final Map<String, String> UNICODE_CCSIDS =
-      Map.of(
-          "1200",
-          "UTF-16",
-          "1201",
-          "UTF-16BE",
-          "1202",
-          "UTF-16LE",
-          "1208",
-          "UTF-8",
-          "13488",
-          "UTF-16",
-          "17584",
-          "UTF-16");
-
-  private static final Pattern CONTENT_TYPE_PROPERTY = Pattern.compile("(?i).*content.{0,8}type");
-  private static final Pattern CHARSET_PROPERTY =
-      Pattern.compile("(?i).*(charset(name)?|encoding)");
   private static final Pattern CHARSET_PARAMETER =
       Pattern.compile("(?i);\\s*charset\\s*=\\s*\"?([^\\s\";]+)");
 
@@ -52,15 +36,25 @@ final class DeclaredCharset {
     Optional<Charset> charset = charsetNamed(message.getObjectProperty(PROPERTY));
     for (String name : propertyNames(message)) {
       if (charset.isEmpty() && message.getObjectProperty(name) instanceof String value) {
-        charset = declaredBy(name, value);
+        charset = declaredBy(name.toLowerCase(Locale.ROOT), value);
       }
     }
     if (charset.isPresent() || !message.propertyExists(IBM_PROPERTY)) {
       return charset;
     }
-    String ccsid = String.valueOf(message.getObjectProperty(IBM_PROPERTY));
-    return charsetNamed(UNICODE_CCSIDS.getOrDefault(ccsid, ccsid))
-        .or(() -> charsetNamed((ccsid.length() < 3 ? "cp0" : "cp") + ccsid));
+    return ofCcsid(String.valueOf(message.getObjectProperty(IBM_PROPERTY)));
+  }
+
+  /** IBM's providers give a name or a number. Java knows the numbers, except those of Unicode. */
+  private static Optional<Charset> ofCcsid(String ccsid) {
+    return switch (ccsid) {
+      case "1200", "13488", "17584" -> Optional.of(StandardCharsets.UTF_16);
+      case "1201" -> Optional.of(StandardCharsets.UTF_16BE);
+      case "1202" -> Optional.of(StandardCharsets.UTF_16LE);
+      case "1208" -> Optional.of(StandardCharsets.UTF_8);
+      default ->
+          charsetNamed(ccsid).or(() -> charsetNamed((ccsid.length() < 3 ? "cp0" : "cp") + ccsid));
+    };
   }
 
   private static List<String> propertyNames(Message message) throws JMSException {
@@ -69,7 +63,7 @@ final class DeclaredCharset {
   }
 
   private static Optional<Charset> declaredBy(String property, String value) {
-    if (CONTENT_TYPE_PROPERTY.matcher(property).matches()) {
+    if (property.contains("content") && property.endsWith("type")) {
       return CHARSET_PARAMETER
           .matcher(value)
           .results()
@@ -77,7 +71,8 @@ final class DeclaredCharset {
           .flatMap(found -> charsetNamed(found.group(1)));
     }
     // A numeric value describes the encoding of integers, as in JMS_IBM_Encoding.
-    return CHARSET_PROPERTY.matcher(property).matches() && !value.matches("[0-9]+")
+    return Stream.of("charset", "charsetname", "encoding").anyMatch(property::endsWith)
+            && !value.chars().allMatch(Character::isDigit)
         ? charsetNamed(value)
         : Optional.empty();
   }

@@ -52,6 +52,9 @@ class MessageTextTest {
       ISO-8859-1   | MM_MESSAGE_ENCODING  | latin1
       IBM037       | JMS_IBM_Character_Set | 37
       UTF-8        | charset              | ISO-8859-1
+      ISO-8859-1   | content-type         | application/json ; charset = latin1
+      UTF-16LE     | contentEncoding      | UTF-16LE
+      UTF-16LE     | JMS_IBM_Character_Set | 1202
       UTF-8        | contentEncoding      | identity
       """)
   void bytesAreReadAsTheyAreDeclaredUnlessTheyAreClearlyUtf8(
@@ -66,12 +69,21 @@ class MessageTextTest {
     assertThat(StrictJson.object(read).toString()).isEqualTo(TEXT);
   }
 
+  /** The inbox stores the hash of this text, so a redelivery must yield it again. */
+  @ParameterizedTest
+  @CsvSource({"UTF-8,true", "UTF-16LE,false", "UTF-16BE,false", "UTF-32LE,false"})
+  void onlyUtf8KeepsItsByteOrderMark(String charset, boolean keepsMark) throws JMSException {
+    assertThat(MessageText.read(bytesMessage("\ufeff" + TEXT, charset, null, null)))
+        .isEqualTo(keepsMark ? "\ufeff" + TEXT : TEXT);
+  }
+
   @ParameterizedTest
   @CsvSource({
     "ISO-8859-1,,,not UTF-8. Declare their encoding",
     "UTF-16LE,,,not UTF-8. Declare their encoding",
     "ISO-8859-1,charset,no-such-charset,not UTF-8. Declare their encoding",
     "ISO-8859-1,JMS_IBM_Encoding,273,not UTF-8. Declare their encoding",
+    "ISO-8859-1,accept,text/plain;charset=ISO-8859-1,not UTF-8. Declare their encoding",
     "ISO-8859-1,charset,UTF-8,not valid UTF-8",
     "ISO-8859-1,charset,US-ASCII,not valid US-ASCII"
   })
