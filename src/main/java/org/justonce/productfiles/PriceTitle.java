@@ -29,7 +29,8 @@ record PriceTitle(List<String> currencies, boolean isInCents) {
   /** Qualifiers with which a price still means the amount that a customer pays for one unit. */
   private static final Pattern UNIT_PRICE_QUALIFIER =
       Pattern.compile(
-          "|in|vk|each|perunit|gross|brutto|ttc|税込|tax(incl|included)|(incl|inkl)(tax|vat|mwst|ust)");
+          "|in|vk|each|perunit|gross|brutt[oó]|ttc|税込|tax(incl|included)|sisalv|μεφπα|cutva"
+              + "|(incl|inkl)(tax|vat|mwst|ust|btw|moms|mva)");
 
   /** Finds a currency or "in cents" in prose; strict, since many words are also currency codes. */
   private static final Pattern UNIT_IN_TEXT =

@@ -30,25 +30,17 @@ record ProductFileReader(ImportStore store, StagedRowStore stagedRows, ProductQu
       NumberReader numbers = new NumberReader();
       ImportOptions options = file.options();
       FirstPass firstPass = new FirstPass(numbers);
-      List<Column> columns = ProductColumns.ALL;
-      TableSummary table = TableReader.read(file.path(), options.table(), columns, firstPass);
-      if (!table.columns().containsKey(ProductColumns.SKU)) {
-        columns = ExtraTitles.COLUMNS;
-        table = TableReader.read(file.path(), options.table(), columns, firstPass);
-      }
-      TableChoices choices = ExtraTitles.complete(options.table(), table);
-      if (!choices.equals(options.table())) {
-        firstPass = new FirstPass(numbers);
-        table = TableReader.read(file.path(), choices, columns, firstPass);
-      }
+      TableChoices choices = options.table();
+      TableSummary table = TableReader.read(file.path(), choices, ProductColumns.ALL, firstPass);
       report.setTable(table);
-      rejectDoubleColumns(table);
-      ExtraTitles.warnOfCandidates(options.table(), table, report);
+      TitleCheck titles = new TitleCheck(table, choices);
+      titles.rejectDoubleColumns();
+      titles.warnOfCandidates(report);
       String stockTitle = table.columns().getOrDefault(ProductColumns.STOCK, "");
       if (Column.normalize(stockTitle).equals("instock")
           && table.rows() > 0
           && !firstPass.hasStockOtherThan0Or1
-          && !options.table().titles().containsKey(ProductColumns.STOCK)) {
+          && !choices.titles().containsKey(ProductColumns.STOCK)) {
         report.addProblem(
             new TableProblem(
                 TableProblem.Code.UNCLEAR_COLUMN,
@@ -73,14 +65,14 @@ record ProductFileReader(ImportStore store, StagedRowStore stagedRows, ProductQu
               products,
               new ProductRowParser(numbers, title, options.currency()),
               new VariantRows(
-                  options.table().titles().containsKey(ProductColumns.HANDLE),
+                  choices.titles().containsKey(ProductColumns.HANDLE),
                   table.labels().get(ProductColumns.NAME),
                   report),
               shopColumns,
               options,
               report,
               lines -> store.stage(importId, lines));
-      TableReader.read(file.path(), choices, columns, stager);
+      TableReader.read(file.path(), choices, ProductColumns.ALL, stager);
       stager.flush();
       stagedRows.findDuplicateSkus(importId).forEach(report::addProblem);
       if (report.createsProducts() && !options.allowsSimilarSkus()) {
@@ -90,27 +82,6 @@ record ProductFileReader(ImportStore store, StagedRowStore stagedRows, ProductQu
       report.addProblem(e.problem());
     }
     return report;
-  }
-
-  private static void rejectDoubleColumns(TableSummary table) {
-    for (String key : List.of(ProductColumns.PRICE, ProductColumns.STOCK)) {
-      String alternativeKey = ProductColumns.alternative(key).orElseThrow();
-      String mainTitle = table.columns().get(key);
-      String alternativeTitle = table.columns().get(alternativeKey);
-      if (mainTitle != null && alternativeTitle != null) {
-        throw new TableException(
-            new TableProblem(
-                TableProblem.Code.DOUBLE_COLUMN,
-                table.headerRow(),
-                alternativeTitle,
-                "Both %s and %s give the %s. Map one of them (%3$sColumn=… or %sColumn=…)."
-                    .formatted(
-                        TableProblem.quoted(mainTitle),
-                        TableProblem.quoted(alternativeTitle),
-                        key,
-                        alternativeKey)));
-      }
-    }
   }
 
   private void rejectSimilarSkus(String importId, ImportReport report) {

@@ -134,6 +134,11 @@ public record Column(
     return match(title) == TitleMatch.NAME;
   }
 
+  /** Whether the title is one of {@link #fallbackNames()}, with accepted qualifiers only. */
+  public boolean hasFallbackTitle(String title) {
+    return match(title) == TitleMatch.FALLBACK_NAME;
+  }
+
   /** Whether one word of the title is a name of this column. */
   public boolean isMentionedIn(String title) {
     return WORD_SEPARATOR.splitAsStream(title).anyMatch(this::isName);

@@ -328,8 +328,7 @@ class ImportTest {
           SKU,Description,product_title / @,Holds tea,Cup | |
           SKU,Omschrijving,Naam / @,Holds tea,Cup | |
           SKU,Descripción,Nombre del producto / @,Holds tea,Cup | |
-          SKU,Naam,Productnaam / @,Acme,Cup | | Naam
-          SKU,Name,Item name / @,Cup,CUP-1 | | Item name
+          SKU,Naam,Productnaam / @,Acme,Cup | nameColumn=Productnaam |
           SKU,Name (long),Description / @,Cup,Holds tea | | Description
           SKU,Name,Product / @,Cup,Kitchen | | Product
           SKU,Description,Display name / @,Cup,Big cup | | Display name
@@ -355,19 +354,32 @@ class ImportTest {
       delimiter = '|',
       textBlock =
           """
-          sku,Price,Pris / @,21,230 | ignored-column 2100 50
-          sku,Prijs,Prijs incl. btw / @,21,25 | ignored-column 2100 50
-          sku,Pris,Salgspris,stock / @,9,21,7 | ignored-column ignored-column 2000 7
-          sku,Pris ekskl. moms,stock / @,9,7 | ignored-column 2000 7
-          sku,on hand,Antal / @,7,12 | ignored-column 2000 7
-          Product ID,Varenummer,Price / @,17,21 | ignored-column 2100 50
-          Varenummer,Pris / sku,price / @,21 | text-above-header 2100 50
-          sku,Prijs,Price / @,9,21 | double-column 2000 50
-          sku,Price,Price,Pris / @,9,21,230 | double-column 2000 50
+          sku,Price,Pris / @,21,230 | | double-column 2000 50
+          sku,Price,Pris / @,21,230 | priceColumn=Price | 2100 50
+          sku,Prijs,Prijs incl. btw / @,21,25 | | double-column 2000 50
+          sku,Pris,Salgspris,stock / @,9,21,7 | | double-column 2000 50
+          sku,Pris,priceMinor / @,9,2100 | | double-column 2000 50
+          sku,Prijs,Price / @,9,21 | | double-column 2000 50
+          sku,Pris ekskl. moms,stock / @,9,7 | | unclear-column 2000 50
+          sku,Name,Item name,price / @,Cup,CUP-1,21 | | double-column 2000 50
+          sku,Naam,Productnaam,price / @,Acme,Cup,21 | | double-column 2000 50
+          Artikelnummer,Varenummer,Price / @,17,21 | | double-column 2000 50
+          Varenummer,SKU,Price / 17,@,21 | | ignored-column 2100 50
+          Product ID,Varenummer,Price / 17,@,21 | | double-column 2000 50
+          Product ID,Varenummer,Price / 17,@,21 | skuColumn=Varenummer | 2100 50
+          Product ID,Article number,Price / 17,@,21 | | 2100 50
+          Product ID,Référence,Prix / 17,@,21 | | 2100 50
+          sku,Unit price,Pris / @,21,230 | | double-column 2000 50
+          sku,Unit price,Pris / @,21,230 | priceColumn=Unit price | 2100 50
+          sku,List price,Sales price / @,25,21 | | 2100 50
+          Varenummer,Pris / sku,price / @,21 | | required 2000 50
+          sku,Pris,Antal / @,21,12 | | ignored-column 2100 50
+          sku,Pris,Antal / @,21,12 | stockColumn=Antal | 2100 12
+          sku,on hand,Antal / @,7,12 | | ignored-column 2000 7
           """)
-  void anExtraTitleNeitherDisplacesAColumnNorRejectsAFile(String csv, String outcome)
+  void titlesThatCompeteForAFieldAreRejectedOrNamed(String csv, String option, String outcome)
       throws IOException {
-    assertThat(applyImport(upload(csv, null))).isEqualTo(outcome);
+    assertThat(applyImport(upload(csv, option))).isEqualTo(outcome);
   }
 
   /** For each product: its name, and whether it is withdrawn or untracked. */
