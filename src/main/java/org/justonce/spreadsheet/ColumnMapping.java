@@ -224,11 +224,12 @@ final class ColumnMapping {
     return List.of(
         titles.problem(
             Code.MISSING_COLUMN,
-            "No row has the title %s. Found here: %s. Map %s to its column (%3$sColumn=…), or write the title above it."
+            "No row has the title %s. Found here: %s. Map %s to its column (%3$sColumn=…), or write the title above it.%4$s"
                 .formatted(
                     TableProblem.quoted(chosenTitles.getOrDefault(key, key)),
                     quotedLabels(
                         indexesWhere(index -> !title(index).isEmpty()).stream().limit(20).toList()),
-                    key)));
+                    key,
+                    indexes.isEmpty() ? " " + TableProblem.SUPPORTED_FORMATS : "")));
   }
 }

@@ -2,9 +2,6 @@ package org.justonce.spreadsheet;
 
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.Reader;
-import java.nio.charset.Charset;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -15,57 +12,35 @@ final class CsvFile implements RawTable.Source {
   /** The comma is last: in a file with one column it can be a decimal mark. */
   private static final List<Character> SEPARATORS = List.of('\t', '|', ';', ',');
 
-  static final String SEPARATOR_HINT = "sep=";
+  private static final String SEPARATOR_HINT = "sep=";
 
-  private final Path file;
-  private final TextEncoding encoding;
+  private final TextFile text;
 
-  /** Detects the encoding from the content if {@code charset} is null. */
-  CsvFile(Path file, Charset charset) throws IOException {
-    this.file = file;
-    this.encoding = TextEncoding.detect(file, charset);
+  CsvFile(TextFile text) {
+    this.text = text;
   }
 
   @Override
   public List<RawTable> tables() throws IOException {
-    try (BufferedReader reader = new BufferedReader(encoding.open(file))) {
+    try (BufferedReader reader = new BufferedReader(text.open())) {
       char[] start = new char[SEPARATOR_HINT.length() + 2];
       int length = Math.max(0, reader.read(start));
       String line = new String(start, 0, length);
       boolean hasSeparatorHint =
           line.regionMatches(true, 0, SEPARATOR_HINT, 0, SEPARATOR_HINT.length())
-              && (length == start.length - 1 || (length > 0 && isLineEnd(start[length - 1])));
+              && (length == start.length - 1
+                  || (length > 0 && TextFile.isLineEnd(start[length - 1])));
       return hasSeparatorHint
           ? List.of(table(start[SEPARATOR_HINT.length()], true))
           : SEPARATORS.stream().map(separator -> table(separator, false)).toList();
     }
   }
 
-  private static boolean isLineEnd(char character) {
-    return character == '\r' || character == '\n';
-  }
-
-  /** Counts the lines that have any character. */
-  private long countLines() throws IOException {
-    long lines = 0;
-    boolean isAtLineStart = true;
-    char[] buffer = new char[1 << 14];
-    try (Reader reader = encoding.open(file)) {
-      for (int length = reader.read(buffer); length >= 0; length = reader.read(buffer)) {
-        for (int i = 0; i < length; i++) {
-          lines += isAtLineStart && !isLineEnd(buffer[i]) ? 1 : 0;
-          isAtLineStart = isLineEnd(buffer[i]);
-        }
-      }
-    }
-    return lines;
-  }
-
   private RawTable table(char separator, boolean hasSeparatorHint) {
     return new RawTable() {
       @Override
       public String displayName() {
-        return "CSV, %s, %s".formatted(encoding.charset().displayName(), nameOf(separator));
+        return "CSV, %s, %s".formatted(text.charset().displayName(), nameOf(separator));
       }
 
       @Override
@@ -74,15 +49,14 @@ final class CsvFile implements RawTable.Source {
       }
 
       @Override
-      public long maxRowCount() throws IOException {
-        return countLines();
+      public long maxRowCount() {
+        return text.lineCount();
       }
 
       @Override
       public Rows open() throws IOException {
-        Reader reader = encoding.open(file);
         // Excel does not show the separator hint as a row.
-        CsvRows rows = new CsvRows(reader, separator, hasSeparatorHint ? 0 : 1);
+        CsvRows rows = new CsvRows(text.open(), separator, hasSeparatorHint ? 0 : 1);
         if (hasSeparatorHint) {
           rows.next();
         }

@@ -16,8 +16,6 @@ import org.justonce.spreadsheet.TableProblem.Code;
 /** The rows of a CSV file, numbered as in a spreadsheet, where a row can have several lines. */
 final class CsvRows implements RawTable.Rows {
 
-  private static final char REPLACEMENT_CHARACTER = '\uFFFD';
-
   private final RowLimitingReader input;
   private final CSVParser parser;
   private final Iterator<CSVRecord> records;
@@ -61,9 +59,6 @@ final class CsvRows implements RawTable.Rows {
     for (String cell : row) {
       if (cell.length() > Limits.MAX_CELL_LENGTH) {
         throw Limits.cellTooLong(number);
-      }
-      if (cell.indexOf(REPLACEMENT_CHARACTER) >= 0) {
-        throw TextEncoding.decodingError(number);
       }
       cells.add(CsvText.parse(cell.replace("\r\n", "\n")));
     }

@@ -94,7 +94,12 @@ final class HeaderSearch {
 
   private Header bestCandidateOrThrow() {
     if (firstFailure != null && (bestCandidate == null || bestCandidate.allTitles().size() < 2)) {
-      throw firstFailure;
+      TableProblem problem = firstFailure.problem();
+      // JSON and HTML have quotes where CSV allows none.
+      throw problem.code() == Code.QUOTES
+          ? new TableException(
+              Code.QUOTES, problem.row(), problem.detail() + " " + TableProblem.SUPPORTED_FORMATS)
+          : firstFailure;
     }
     if (bestCandidate == null) {
       throw new TableException(Code.EMPTY, "The file is empty.");

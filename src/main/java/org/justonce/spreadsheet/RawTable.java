@@ -20,7 +20,7 @@ interface RawTable {
   }
 
   /** A number that the rows do not exceed, and that is far cheaper to get than the rows. */
-  long maxRowCount() throws IOException;
+  long maxRowCount();
 
   /** Starts reading at the first row. */
   Rows open() throws IOException;

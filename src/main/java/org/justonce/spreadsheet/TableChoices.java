@@ -6,7 +6,7 @@ import java.util.Map;
 /**
  * The user's choices for reading a file, which override automatic detection.
  *
- * @param encoding the encoding of a CSV file without a byte order mark; null to detect it
+ * @param encoding the encoding of a CSV file without a byte order mark; null for UTF-8
  * @param sheet the name of the sheet to read; null to read the only sheet that has a header
  * @param titles for each {@link Column#key()}, the title of the column to read, its position as in
  *     {@code Price@C} or {@code @C}, or {@link #NO_COLUMN}

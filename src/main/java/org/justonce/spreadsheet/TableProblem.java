@@ -11,6 +11,9 @@ import java.util.regex.Pattern;
  */
 public record TableProblem(Code code, int row, String column, String detail) {
 
+  /** Ends the messages that a file of another format can cause, since it is taken for CSV. */
+  static final String SUPPORTED_FORMATS = "Only CSV and .xlsx files are read.";
+
   private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}+");
   private static final int MAX_QUOTED_LENGTH = 60;
 
@@ -18,13 +21,11 @@ public record TableProblem(Code code, int row, String column, String detail) {
     EMPTY,
     /** The file is neither CSV nor xlsx. */
     OTHER_KIND,
-    /** The file opens with a password only. */
-    PROTECTED,
     /** The file is corrupt or truncated. */
     DAMAGED,
     /** The file, a row or a cell is over a limit. */
     TOO_LARGE,
-    /** The character encoding cannot be detected, or a character cannot be decoded. */
+    /** A character is not valid in the file's encoding. */
     LETTERS,
     /** A quote is not closed, or text follows the closing one. */
     QUOTES,

@@ -3,7 +3,11 @@ package org.justonce.spreadsheet;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -12,8 +16,8 @@ import java.util.zip.ZipFile;
 import org.justonce.spreadsheet.TableProblem.Code;
 
 /**
- * Reads the table in a CSV or xlsx file row by row. The file type, encoding and separator are
- * detected from the content.
+ * Reads the table in a CSV or xlsx file row by row. A zip file is read as a workbook, and any other
+ * as a {@link TextFile}, whose separator is the one that yields a header.
  *
  * <p>The header is the first row that has all required columns, and must be within the first 50
  * rows. In xlsx, the reader uses the chosen sheet or the only visible sheet with a header. Hidden
@@ -21,6 +25,8 @@ import org.justonce.spreadsheet.TableProblem.Code;
  * has its value in each of its rows, but only in its first column.
  */
 public final class TableReader {
+
+  private static final byte[] ZIP_SIGNATURE = {'P', 'K', 3, 4};
 
   private TableReader() {}
 
@@ -35,7 +41,7 @@ public final class TableReader {
   public static TableSummary read(
       Path file, TableChoices choices, List<Column> columns, RowConsumer consumer)
       throws IOException {
-    try (RawTable.Source source = FileKind.open(file, choices.encoding())) {
+    try (RawTable.Source source = open(file, choices.encoding())) {
       List<RawTable> tables = source.tables();
       List<String> sheets =
           tables.stream()
@@ -79,6 +85,19 @@ public final class TableReader {
       return Math.max(size, XlsxCheck.parts(zip).stream().mapToLong(ZipEntry::getSize).sum());
     } catch (IOException | IllegalArgumentException notAZipFile) {
       return size;
+    }
+  }
+
+  private static RawTable.Source open(Path file, Charset encoding) throws IOException {
+    if (Files.size(file) > Limits.MAX_BYTES) {
+      throw new TableException(Code.TOO_LARGE, "The file has more than 100 MB. Split it.");
+    }
+    return isZip(file) ? XlsxFile.open(file) : new CsvFile(TextFile.of(file, encoding));
+  }
+
+  private static boolean isZip(Path file) throws IOException {
+    try (InputStream bytes = Files.newInputStream(file)) {
+      return Arrays.equals(bytes.readNBytes(ZIP_SIGNATURE.length), ZIP_SIGNATURE);
     }
   }
 

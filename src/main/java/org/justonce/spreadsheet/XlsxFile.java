@@ -58,7 +58,8 @@ record XlsxFile(ReadableWorkbook workbook, XlsxCheck check, Optional<Path> repai
     OTHER_FORMATS.forEach(
         (part, name) -> {
           if (zip.getEntry(part) != null) {
-            throw FileKind.unsupported(name);
+            throw new TableException(
+                Code.OTHER_KIND, "The file is " + name + ". Open it and save it as .xlsx or CSV.");
           }
         });
     if (zip.getEntry("[Content_Types].xml") == null) {

@@ -6,14 +6,10 @@ import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.nio.charset.Charset;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Map;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,10 +19,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests reading CSV. A result is "row sku|price|name", or "row PROBLEM_CODE column". */
 class CsvReadingTest {
 
-  @TempDir Path folder;
-
   private static final String GERMAN_CSV =
       "Artikelnummer;Preis (EUR);Größe\r\nA-1;12,90;schöne Hüte für Gäste\r\nA-2;€ 5;Maß\r\n";
+
+  private static final List<String> GERMAN_ROWS =
+      List.of("2 A-1|12,90|schöne Hüte für Gäste", "3 A-2|€ 5|Maß");
 
   private static ReadResult read(String text) {
     return ReadResult.of(text.getBytes(UTF_8));
@@ -91,7 +88,7 @@ class CsvReadingTest {
         file("double column", "sku,price,SKU\nA,1,B\n", "1 DOUBLE_COLUMN SKU"),
         file("nothing", "", "0 EMPTY"),
         file("blanks only", "\uFEFF\r\n \r\n", "0 EMPTY"),
-        file("lost letter", "sku,price,name\nA,1,M\uFFFDller\n", "2 LETTERS"),
+        file("lost letter", "sku,price,name\nA,1,M\uFFFDller\n", "0 LETTERS"),
         file("no NUL at the end", "sku,price\nA\0,1\n", "2 A|1|"));
   }
 
@@ -108,93 +105,74 @@ class CsvReadingTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "windows-1252", "ISO-8859-15", "x-MacRoman"})
-  void eachEncodingYieldsTheSameText(String encoding) {
-    assertThat(ReadResult.of(GERMAN_CSV.getBytes(Charset.forName(encoding))).rowsAndProblems)
-        .containsExactly("2 A-1|12,90|schöne Hüte für Gäste", "3 A-2|€ 5|Maß");
+  void eachChosenEncodingYieldsTheSameText(Charset encoding) {
+    assertThat(ReadResult.of(GERMAN_CSV.getBytes(encoding), encoding).rowsAndProblems)
+        .isEqualTo(GERMAN_ROWS);
   }
 
-  @Test
-  void theByteOrderMarkIsNoPartOfTheFirstTitle() {
-    for (Charset charset : new Charset[] {UTF_8, UTF_16LE, UTF_16BE}) {
-      assertThat(ReadResult.of(("\uFEFF" + GERMAN_CSV).getBytes(charset)).rowsAndProblems)
-          .hasSize(2);
-    }
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
+  void aByteOrderMarkDecidesTheEncodingAndIsNoPartOfTheText(Charset encoding) {
+    byte[] file = ("\uFEFFsep=;\r\n" + GERMAN_CSV).getBytes(encoding);
+
+    assertThat(ReadResult.of(file).rowsAndProblems).isEqualTo(GERMAN_ROWS);
+    assertThat(ReadResult.of(file, ISO_8859_1).rowsAndProblems).isEqualTo(GERMAN_ROWS);
   }
 
   @ParameterizedTest
   @CsvSource({
     "windows-1252, Café crème à la carte",
-    "windows-1252, señor – ½ niño",
     "windows-1252, „Für Dich“",
-    "windows-1252, l’été",
-    "windows-1252, Ø 30 °C",
-    "windows-1252, SCHÖNE GRÖSSE",
-    "x-MacRoman, l’été",
     "x-MacRoman, Ärger über Öl",
-    "x-MacRoman, 30 °C",
-    "ISO-8859-1, Blåbærsyltetøy",
-    "windows-1252, Íslenskt smjör og þorskur",
-    "windows-1252, pão de açúcar e limões",
-    "windows-1252, crème brûlée et ragoût à l’ancienne",
-    "windows-1252, caffè più tè",
-    "windows-31j, Tシャツ（大きいサイズ）",
+    "windows-1250, żółty łańcuch",
     "windows-1251, привет красивая рубашка",
     "windows-1253, Καρέκλα ξύλινη",
-  })
-  void aFewLettersSufficeToDetectTheEncoding(String encoding, String name) {
-    String text = "sku,price,name\nA,1," + name + "\n";
-    assertThat(ReadResult.of(text.getBytes(Charset.forName(encoding))).rowsAndProblems)
-        .containsExactly("2 A|1|" + name);
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "windows-1250, żółty łańcuch",
-    "windows-1250, gyűjtő öntöző",
-    "windows-1250, Őszi főtt",
-    "windows-1250, Črni čaj",
-    "windows-1250, dřevěná židle",
     "windows-1254, çay kaşığı gümüş",
+    "windows-31j, Tシャツ（大きいサイズ）",
     "GBK, 中文名称衬衫",
     "Big5, 中文名稱襯衫",
     "EUC-KR, 한국어 셔츠",
   })
-  void anUndetectableEncodingIsReportedWithItsLine(String encoding, String name) {
-    String text = "sku,price,name\nA,1,x\nB,1," + name + "\n";
-    assertThat(ReadResult.of(text.getBytes(Charset.forName(encoding))).rowsAndProblems)
-        .containsExactly("3 LETTERS");
+  void anEncodingOtherThanUtf8IsNeverGuessed(Charset encoding, String name) {
+    byte[] file = ("sku,price,name\nA,1,x\nB,1," + name + "\n").getBytes(encoding);
+
+    assertThat(ReadResult.of(file).rowsAndProblems).containsExactly("0 LETTERS");
+    assertThat(ReadResult.of(file, encoding).rowsAndProblems)
+        .containsExactly("2 A|1|x", "3 B|1|" + name);
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "sep=;\r\n"})
-  void anUndetectableEncodingIsReportedInTheRowThatASpreadsheetShows(String hint) {
-    String text =
-        hint
-            + "sku;price;name\r\nA;1;5\" pipe\r\nB;1; \"a \"\"b\"\"\r\nc\"\r\nC;1;\"d\nżółty łańcuch\"";
-    assertThat(ReadResult.of(text.getBytes(Charset.forName("windows-1250"))).rowsAndProblems)
-        .containsExactly("4 LETTERS");
+  @ValueSource(strings = {"\n", "\r\n", "\r"})
+  void theErrorNamesTheFirstUndecodableLineAndTheFix(String lineEnd) {
+    String text = String.join(lineEnd, "List;May", "", "sku;price;Größe", "A;1;groß");
+
+    assertThat(ReadResult.of(text.getBytes(ISO_8859_1)).problemMessages)
+        .singleElement()
+        .asString()
+        .startsWith("Line 3 cannot be read as UTF-8.")
+        .contains("encoding=", "CSV UTF-8");
   }
 
   @Test
-  void theUserCanChooseTheEncoding() throws IOException {
-    Path file =
-        Files.write(
-            folder.resolve("a"),
-            "sku,price\nłańcuch,1\n".getBytes(Charset.forName("windows-1250")));
-    ReadResult result = new ReadResult();
-    TableReader.read(
-        file,
-        new TableChoices(Charset.forName("windows-1250"), null, Map.of()),
-        ReadResult.COLUMNS,
-        result);
-    assertThat(result.rowsAndProblems).containsExactly("2 łańcuch|1|");
+  void bytesThatTheChosenEncodingLacksAreRejected() {
+    byte[] file = "sku,price,name\nA,1,Ťuk".getBytes(Charset.forName("windows-1250"));
+
+    assertThat(ReadResult.of(file, Charset.forName("windows-1252")).problemMessages)
+        .singleElement()
+        .asString()
+        .startsWith("Line 2 cannot be read as windows-1252.");
   }
 
-  @Test
-  void aCharacterInAnotherEncodingIsReportedWithItsLine() {
-    byte[] file = "sku,price,name\nA,1,Größe ä\nB,1,Gr~n\n".getBytes(UTF_8);
-    file[file.length - 3] = "ü".getBytes(ISO_8859_1)[0];
-    assertThat(ReadResult.of(file).rowsAndProblems).containsExactly("2 A|1|Größe ä", "3 LETTERS");
+  /** Such a file can be valid UTF-8, with a NUL beside each character. */
+  @ParameterizedTest
+  @ValueSource(strings = {"sku,price\nA,1", "\r\n\"sku\",\"price\"\r\nA,1", GERMAN_CSV})
+  void utf16WithoutAByteOrderMarkIsRejected(String text) {
+    for (Charset encoding : List.of(UTF_16LE, UTF_16BE)) {
+      ReadResult result = ReadResult.of(text.getBytes(encoding));
+
+      assertThat(result.rowsAndProblems).containsExactly("0 OTHER_KIND");
+      assertThat(result.problemMessages.getFirst()).contains("UTF-16", "encoding=");
+    }
   }
 
   @Test

@@ -2,10 +2,12 @@ package org.justonce.spreadsheet;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** Reads a table file, and collects its rows, problems and warnings as strings for assertions. */
 final class ReadResult implements RowConsumer {
@@ -22,11 +24,16 @@ final class ReadResult implements RowConsumer {
   TableSummary summary;
 
   static ReadResult of(byte[] content) {
+    return of(content, null);
+  }
+
+  /** Reads a file with the encoding that the user has chosen, which is null if there is none. */
+  static ReadResult of(byte[] content, Charset encoding) {
     try {
       Path file = Files.createTempFile("table", ".upload");
       try {
         Files.write(file, content);
-        return of(file);
+        return of(file, new TableChoices(encoding, null, Map.of()));
       } finally {
         Files.delete(file);
       }
@@ -36,9 +43,13 @@ final class ReadResult implements RowConsumer {
   }
 
   static ReadResult of(Path file) throws IOException {
+    return of(file, TableChoices.NONE);
+  }
+
+  private static ReadResult of(Path file, TableChoices choices) throws IOException {
     ReadResult result = new ReadResult();
     try {
-      result.summary = TableReader.read(file, TableChoices.NONE, COLUMNS, result);
+      result.summary = TableReader.read(file, choices, COLUMNS, result);
     } catch (TableException e) {
       result.reject(e.problem());
     }

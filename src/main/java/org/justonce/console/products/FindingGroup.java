@@ -22,7 +22,8 @@ public record FindingGroup(String column, String detail, String rows) {
 
   /** Matches the advice to use an API parameter, for which the console has a field. */
   private static final Pattern API_ADVICE =
-      Pattern.compile(" \\((\\w+Column|skipUnpriced|allowSimilarSkus|currency|sheet)=[^)]*\\)");
+      Pattern.compile(
+          " \\((\\w+Column|skipUnpriced|allowSimilarSkus|currency|sheet|encoding)=[^)]*\\)");
 
   static List<FindingGroup> of(List<ImportView.Finding> findings) {
     Map<String, List<ImportView.Finding>> groups =

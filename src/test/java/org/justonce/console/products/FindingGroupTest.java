@@ -20,12 +20,14 @@ class FindingGroupTest {
     findings.add(new Finding(9, "B", "\"x\" is no price."));
     findings.add(new Finding(9, "C", "\"x\" is no price."));
     findings.add(new Finding(0, "", "Choose one (sheet=…)."));
+    findings.add(new Finding(0, "", "Choose the encoding (encoding=…)."));
 
     assertThat(FindingGroup.of(findings))
         .containsExactly(
             new FindingGroup("A", "Map sku to another column.", "60 rows: 2, 3, 4, 5, 6, …"),
             new FindingGroup("B", "\"abc\" is no price.", "2 rows: 7, 9"),
             new FindingGroup("C", "\"x\" is no price.", "9"),
-            new FindingGroup("", "Choose one.", "–"));
+            new FindingGroup("", "Choose one.", "–"),
+            new FindingGroup("", "Choose the encoding.", "–"));
   }
 }

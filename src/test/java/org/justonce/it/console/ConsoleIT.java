@@ -1,5 +1,6 @@
 package org.justonce.it.console;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -109,13 +110,19 @@ class ConsoleIT {
   void aPriceListIsShownAndThenImported() throws IOException {
     Path file = Files.createTempFile("prices", ".csv");
     Files.writeString(
-        file, "Artikelnummer;Name;Preis;Preis;Bestand\n" + key + ";Tee;2,00;4,90;12\n");
+        file,
+        "Artikelnummer;Name;Preis;Preis;Bestand\n" + key + ";Kräutertee;2,00;4,90;12\n",
+        ISO_8859_1);
     logInAsOperator();
     browser.follow("Products");
     browser.follow("Import a file");
     browser.assertAccessible();
     browser.chooseFile("File", file);
     browser.press("Show what would change");
+    browser.awaitText("Line 2 cannot be read as UTF-8. Choose the file's encoding:");
+    browser.assertAccessibleAndResponsive("import-encoding");
+    browser.choose("Encoding of a CSV file", "Western Europe (Windows-1252)");
+    browser.press("Read again");
     browser.awaitText("can be the price");
     browser.assertAccessibleAndResponsive("import-mapping");
     browser.setFieldValue("Price", "Preis@D");
@@ -123,7 +130,7 @@ class ConsoleIT {
     browser.awaitText("A new product needs a currency");
     browser.type("Currency of new products", "eur");
     browser.press("Read again");
-    browser.awaitText("New product. name Tee, price €4.90, stock 0 → 12");
+    browser.awaitText("New product. name Kräutertee, price €4.90, stock 0 → 12");
     browser.assertAccessible();
     browser.press("Import");
     browser.awaitText("Imported: 1 new, 0 changed, 0 unchanged.");

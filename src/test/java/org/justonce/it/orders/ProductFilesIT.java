@@ -67,9 +67,13 @@ class ProductFilesIT {
         b-%1$s;Tee;4,90;
         """
             .formatted(id);
-    Answer response =
-        uploadRequest("dryRun=true&currency=eur", file.getBytes(Charset.forName("windows-1252")))
-            .send();
+    byte[] bytes = file.getBytes(Charset.forName("windows-1252"));
+    JsonObject rejected =
+        awaitImport(uploadRequest("currency=eur", bytes).send().header("Location").orElseThrow());
+    assertThat(rejected.getString("state")).isEqualTo("REFUSED");
+    assertThat(rejected.toString()).contains("Line 4 cannot be read as UTF-8");
+
+    Answer response = uploadRequest("dryRun=true&currency=eur&encoding=windows-1252", bytes).send();
     String importPath = response.header("Location").orElseThrow();
     JsonObject preview = awaitImport(importPath);
     assertThat(preview.getString("state")).as(preview.toString()).isEqualTo("PREVIEWED");
@@ -217,7 +221,7 @@ class ProductFilesIT {
                 .getJsonArray("problems")
                 .getJsonObject(0)
                 .getString("detail"))
-        .contains("PDF");
+        .contains("Only CSV and .xlsx files are read");
     assertThat(uploadRequest("encoding=klingon", "sku".getBytes(UTF_8)).send().summary())
         .isEqualTo("400 invalid-parameter");
     assertThat(uploadRequest("dryrun=true", "sku".getBytes(UTF_8)).send().summary())
