@@ -160,7 +160,6 @@
     <!-- Stripe's API and signatures, with a newer Gson than it declares. The major version selects the version of Stripe's API -->
     <dependency><groupId>com.stripe</groupId><artifactId>stripe-java</artifactId><version>33.3.0</version></dependency>
     <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>2.15.0</version><scope>runtime</scope></dependency>
-    <dependency><groupId>com.github.albfernandez</groupId><artifactId>juniversalchardet</artifactId><version>2.5.2</version></dependency>
     <!-- for the gateway. Java's own HTTP client sends requests on connections that an HTTP/1.0 service has closed.
          Version 5.7 would add a User-Agent to forwarded requests, and follow the JVM's proxy settings -->
     <dependency><groupId>org.apache.httpcomponents.client5</groupId><artifactId>httpclient5</artifactId><version>5.6.6</version></dependency>

@@ -421,7 +421,7 @@ paths:
       summary: Make and change products by a CSV or xlsx file
       description: >-
         The file is read in the background; follow `Location`. The products are changed only if all rows are right, and then all of them. What
-        kind of file it is, its separator and its encoding are told from its content, not from `Content-Type`. At most 100 MB, also unpacked,
+        kind of file it is and its separator are told from its content, not from `Content-Type`. At most 100 MB, also unpacked,
         and a million rows. A parameter that takes the title of a column also takes its position: `Price@C` is the title `Price` in column C,
         and `@C` is column C whatever its title. For `skuColumn`, the title can be left out only if it is recognized as that of a sku.
         While too many of the tenant's files wait to be read, the response is 503 `overloaded`. Role `catalogue` or `ops`.
@@ -433,7 +433,7 @@ paths:
           schema: {type: boolean, default: false}
         - name: encoding
           in: query
-          description: of a CSV file whose letters cannot be told, for example `windows-1250`
+          description: of a CSV file that is not UTF-8 and has no byte order mark, for example `windows-1252`
           schema: {type: string}
         - name: currency
           in: query

@@ -561,7 +561,6 @@ class ArchitectureTest {
             "org.apache.commons.csv.",
             "org.apache.commons.io.",
             "org.dhatim.fastexcel.",
-            "org.mozilla.universalchardet.",
             "org.primefaces.",
             "com.stripe.",
             "com.nimbusds.",
