@@ -131,7 +131,7 @@ public class CaptureService {
       AuthorizationSnapshot snapshot, boolean isStillHeld) {
     Order order = lock(snapshot.orderId());
     PaymentAuthorization hold = find(order, snapshot);
-    // A node of release 1.0.0 may have ended the order without releasing its holds.
+    // An order that release 1.0.0 has ended still has its holds.
     lifecycle.releaseUnneeded(order);
     if (hold.isUnreleasedDuplicate() && order.isWaiting() && !order.isHeld()) {
       lifecycle.attachOrRelease(order, hold, Arrival.byNobody());

@@ -144,8 +144,7 @@ public class ProviderAccountStore {
             : "CASE WHEN next_run_at > CURRENT_TIMESTAMP THEN next_run_at ELSE CURRENT_TIMESTAMP END";
     update(
         provider,
-        (isRateLimit ? "owner = NULL, " : "")
-            + "failure = ?, failing_since = COALESCE(failing_since, CURRENT_TIMESTAMP), next_run_at = "
+        "failure = ?, failing_since = COALESCE(failing_since, CURRENT_TIMESTAMP), next_run_at = "
             + resumesAt,
         Log.line(failure));
   }

@@ -20,27 +20,14 @@ import org.justonce.platform.Sha256;
  *     most 300 characters. Compare it by {@link #isSamePersonAs}: one person may have several
  *     values
  * @param credential how it has proved itself, for the audit log
- * @param keyOwner whose idempotency keys it uses if it has no tenant. That is its name, or the
- *     unverified address under which nodes of 1.1.0 store the keys of the same token
  */
 public record ApiClient(
-    String name,
-    String tenant,
-    Set<String> roles,
-    String person,
-    String credential,
-    String keyOwner)
+    String name, String tenant, Set<String> roles, String person, String credential)
     implements Serializable {
   /** The client of the key that comes from a setting. */
   public static final String BOOTSTRAP = "bootstrap";
 
   private static final String ACCOUNT = "oidc:";
-
-  /** A caller whose idempotency keys belong to its tenant, or else to its name. */
-  public ApiClient(
-      String name, String tenant, Set<String> roles, String person, String credential) {
-    this(name, tenant, roles, person, credential, name);
-  }
 
   /** The person behind a key that nobody else is known to have seen. */
   static String personOfClient(String client) {
@@ -93,7 +80,7 @@ public record ApiClient(
 
   /** The namespace of its idempotency keys, which is also its share of a node's limits. */
   public String keyScope() {
-    return tenant == null ? CallerTenant.scopeOf(keyOwner) : tenant;
+    return tenant == null ? CallerTenant.scopeOf(name) : tenant;
   }
 
   /** What it sees as an operator. */

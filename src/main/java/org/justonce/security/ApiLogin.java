@@ -119,7 +119,7 @@ public class ApiLogin {
     String tenant = client.tenant();
     if (tenant == null) {
       CallerTenant.setNone(request);
-      CallerTenant.setIfUnknown(request, client::keyOwner);
+      CallerTenant.setIfUnknown(request, client::name);
     } else {
       CallerTenant.set(request, tenant);
     }

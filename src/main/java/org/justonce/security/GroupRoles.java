@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -69,12 +68,11 @@ record GroupRoles(List<String> groupClaims, List<String> personClaims, List<Gran
     List<String> tenants = tenantsOf(matchingGrants);
     ApiClient caller =
         new ApiClient(
-            nameIn(claims, name -> !UnverifiedAddresses.include(claims, name)),
+            nameIn(claims),
             tenants.isEmpty() ? null : tenants.get(0),
             matchingGrants.stream().map(Grant::role).collect(Collectors.toUnmodifiableSet()),
             ApiClient.personOfAccount(subjectsIn(claims), otherIdsIn(claims)),
-            "single sign-on " + claims.get("sub"),
-            nameIn(claims, name -> true));
+            "single sign-on " + claims.get("sub"));
     if (emptyGroupClaims(claims).stream().anyMatch(claim -> isOverage(claim, claims))) {
       throw new SignOnException(
           caller,
@@ -182,7 +180,7 @@ record GroupRoles(List<String> groupClaims, List<String> personClaims, List<Gran
     return value;
   }
 
-  private static String nameIn(Map<String, Object> claims, Predicate<String> isUsable) {
+  private static String nameIn(Map<String, Object> claims) {
     return Stream.of("preferred_username", "email", "sub")
         .map(claims::get)
         .filter(Objects::nonNull)
@@ -190,7 +188,7 @@ record GroupRoles(List<String> groupClaims, List<String> personClaims, List<Gran
         .filter(
             name ->
                 !name.isEmpty()
-                    && isUsable.test(name)
+                    && !UnverifiedAddresses.include(claims, name)
                     && name.length() <= MAX_NAME_LENGTH
                     && StoredText.FORM.matcher(name).matches())
         .findFirst()

@@ -355,7 +355,7 @@ class ApprovedPlansTest extends MoneyFixture {
   }
 
   @Test
-  void aRequestWhoseDetailsAnOlderNodeWouldIgnoreHasAnUnknownKindWhileItWaits() {
+  void aStoredRequestWhoseKindEndsWithAPlusCanBeApproved() {
     String order = invoice(2000);
     transfer("tx", order, 2000);
     bank.rejectedAmounts.add(600);
@@ -371,13 +371,11 @@ class ApprovedPlansTest extends MoneyFixture {
                     () -> gate.dualControl().resolveRefund(refundIds().get(0), byBank, DECISION))
                 .approval()
                 .orElseThrow());
-    String kinds = "SELECT kind FROM approval ORDER BY id";
-    assertThat(shop.services.queryStrings(kinds))
-        .containsExactly("WRITE_OFF+", "MARK_REFUND_DONE+");
+    assertThat(shop.services.queryStrings("SELECT kind FROM approval ORDER BY id"))
+        .containsExactly("WRITE_OFF", "MARK_REFUND_DONE");
+    shop.clock.database.execute("UPDATE approval SET kind = kind || '+'");
 
     assertThat(requests).map(this::approve).containsOnly(Approval.Status.APPROVED);
-
-    assertThat(shop.services.queryStrings(kinds)).containsExactly("WRITE_OFF", "MARK_REFUND_DONE");
   }
 
   private static ApiClient finance(String name) {

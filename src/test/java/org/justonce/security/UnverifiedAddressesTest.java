@@ -10,6 +10,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.platform.CallerTenant;
 
 /** Tests tokens whose e-mail address or phone number the provider marks as not verified. */
 class UnverifiedAddressesTest {
@@ -41,12 +42,13 @@ class UnverifiedAddressesTest {
         "{'phone_number':'+4930','phone_number_verified':false,'email_verified':true}",
         "{'profile':{'email':'ann@example.com','email_verified':false}}"
       })
-  void anUnverifiedAddressGivesNoRoleAndNoName(String claims) throws Exception {
+  void anUnverifiedAddressGivesNoRoleNoNameAndNoKeys(String claims) throws Exception {
     assertThat(inConsoleAndApi(claims))
         .allSatisfy(
             caller -> {
               assertThat(caller.roles()).isEmpty();
               assertThat(caller.name()).isEqualTo("1");
+              assertThat(caller.keyScope()).isEqualTo(CallerTenant.scopeOf("1"));
             });
   }
 

@@ -59,7 +59,7 @@ final class JournalInvariants {
     accountant = new Accountant(shop);
   }
 
-  /** Every few steps, a node of release 1.1.0 does the work, and the journal must catch up. */
+  /** Every few steps, the work is stored as by release 1.1.0, and the journal must catch up. */
   void runOnSomeNode(int step, Runnable work) {
     if (step % 5 == 0) {
       shop.runWithoutJournal(work);

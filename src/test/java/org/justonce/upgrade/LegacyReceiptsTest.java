@@ -155,13 +155,15 @@ class LegacyReceiptsTest extends MoneyFixture {
   }
 
   @Test
-  void aDividedRefundIsStoredWhereAnOlderNodeDeductsItFromTheRemainder() {
+  void aDividedRefundThatIsStoredUnderItsRemaindersReferenceKeepsItsShares() {
     splitTransfer(120, 100);
+    report(Change.REFUNDED, "re", null, 30);
+    assertThat(shop.services.queryStrings("SELECT provider_ref FROM money_back"))
+        .containsExactly("tx");
 
+    shop.clock.database.execute("UPDATE money_back SET provider_ref = 'tx#share-3'");
     report(Change.REFUNDED, "re", null, 30);
 
-    assertThat(shop.services.queryStrings("SELECT provider_ref FROM money_back"))
-        .containsExactly("tx#share-3");
     assertThat(refundableAmounts()).containsExactly(90L, 0L);
   }
 

@@ -37,9 +37,6 @@ public class ApprovalStore {
       SELECT id, kind, subject, order_id, tenant, amount_minor, currency, command, reason, requested_by, requester, requested_at,
         status, decided_by, decided_at, note, plan FROM approval LEFT JOIN approval_plan ON approval_id = id""";
 
-  /** While a request's kind ends with this, a node of release 1.2.0 cannot carry it out. */
-  private static final String NOT_FOR_OLD_NODES = "+";
-
   private Database database;
 
   /** For the container. */
@@ -58,7 +55,7 @@ public class ApprovalStore {
         """
         INSERT INTO approval (id, kind, subject, order_id, tenant, amount_minor, currency, command, reason, requested_by, requester, requested_at, status) VALUES ( ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 'WAITING')""",
         id,
-        request.kind() + (request.hasDetailsThatOldNodesIgnore() ? NOT_FOR_OLD_NODES : ""),
+        request.kind().name(),
         request.targetId(),
         amountAtRisk.orderId(),
         amountAtRisk.tenant(),
@@ -118,8 +115,7 @@ public class ApprovalStore {
 
   Approval recordDecision(String id, Approval.Status status, String actor, String note) {
     database.execute(
-        "UPDATE approval SET status = ?, decided_by = ?, decided_at = ?, note = ?, kind = TRIM(TRAILING '%s' FROM kind) WHERE id = ?"
-            .formatted(NOT_FOR_OLD_NODES),
+        "UPDATE approval SET status = ?, decided_by = ?, decided_at = ?, note = ? WHERE id = ?",
         status.name(),
         actor,
         Timestamp.from(StoredInstant.now()),
@@ -149,7 +145,8 @@ public class ApprovalStore {
     return new Approval(
         row.getString("id"),
         new MoneyRequest(
-            MoneyRequest.Kind.valueOf(row.getString("kind").replace(NOT_FOR_OLD_NODES, "")),
+            // Release 1.3.0 stored some kinds with a "+" at the end.
+            MoneyRequest.Kind.valueOf(row.getString("kind").replace("+", "")),
             row.getString("subject"),
             StoredJson.parseObject(row.getString("command")),
             row.getString("reason")),

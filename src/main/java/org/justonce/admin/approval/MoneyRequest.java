@@ -205,12 +205,6 @@ public record MoneyRequest(Kind kind, String targetId, JsonObject details, Strin
     return !details.isEmpty();
   }
 
-  /** Whether release 1.2.0 would carry out the request without some details, and so wrongly. */
-  boolean hasDetailsThatOldNodesIgnore() {
-    // That release reads no details of a write-off, and only "refundRef" of a refund's result.
-    return (kind == Kind.WRITE_OFF && hasDetails()) || (kind.endsRefund() && details.size() > 1);
-  }
-
   /** Whether the request takes an operator's record of a refund back. */
   public boolean takesBack() {
     return details.containsKey(RefundRecord.OUTCOME);

@@ -20,7 +20,8 @@ import org.justonce.platform.SqlQuery;
 
 /**
  * Adds orders to the metadata search index that were placed before a metadata key became
- * searchable, or by a node with an older release or other settings. Nodes may run it concurrently.
+ * searchable, by an earlier release, or by a node with other settings. Nodes may run it
+ * concurrently.
  *
  * <p>Transaction: required, one for each method.
  */

@@ -143,7 +143,7 @@ public class MetadataIndex {
 
   private static SortedQuery withEntries(
       List<IndexEntry> entries, Selection orders, String timeColumn) {
-    // A node of release 1.0.0 erases the metadata without updating this index.
+    // Metadata that release 1.0.0 has erased still has its entries in this index.
     SortedQuery query =
         orders
             .from("order_metadata_index i JOIN customer_order ON id = i.order_id", timeColumn)

@@ -315,7 +315,7 @@ public class PaymentAuthorization {
 
   /** Records which refund is the release, according to the provider; null for none. */
   public void confirmRelease(String reference, Instant now) {
-    // Unlike null, the empty id also keeps a node of 1.1.0 from taking a refund for the release.
+    // Unlike null, the empty id keeps a later refund from being taken for the release.
     releaseRef = Objects.requireNonNullElse(reference, "");
     releaseConfirmedAt = now;
   }

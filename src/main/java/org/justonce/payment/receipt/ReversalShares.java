@@ -32,8 +32,7 @@ record ReversalShares(Database database) {
     boolean isDivided =
         onlyPart.isEmpty() && !needsNoShares && !receipt.partsIn(reversal.currency()).isEmpty();
     String paymentId = onlyPart.map(ReceiptPart::id).orElse(receipt.id());
-    String shownReference =
-        onlyPart.map(ReceiptPart::bookedRef).orElseGet(() -> referenceOfDivided(receipt, reversal));
+    String shownReference = onlyPart.map(ReceiptPart::bookedRef).orElse(receipt.providerRef());
     List<SqlChange> changes = new ArrayList<>();
     // The API shows the part's reference. A merged receipt's other provider keeps its own.
     changes.add(
@@ -67,14 +66,5 @@ record ReversalShares(Database database) {
         receipt.sharesByOrder(reversal),
         isDivided,
         true);
-  }
-
-  /** That is the reference of its first unapplied part, or else the receipt's. */
-  private static String referenceOfDivided(Receipt receipt, Reversal reversal) {
-    return receipt.parts().stream()
-        .filter(part -> part.orderId() == null && reversal.shareOf(part) > 0)
-        .map(ReceiptPart::bookedRef)
-        .findFirst()
-        .orElse(receipt.providerRef());
   }
 }

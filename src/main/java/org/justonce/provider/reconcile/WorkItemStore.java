@@ -94,8 +94,7 @@ public class WorkItemStore {
 
   /**
    * Claims the item that has waited longest, unless the provider is paused. Exactly one of several
-   * concurrent threads wins an item. A future {@code provider_account.next_run_at} means a pause
-   * only if that row has no owner, because release 1.0.0 uses the column for a lease.
+   * concurrent threads wins an item.
    *
    * @param mayRetry false to claim only an item that was never attempted
    */
@@ -105,7 +104,7 @@ public class WorkItemStore {
         read(
             """
             due_at <= %1$s%2$s AND NOT EXISTS (
-              SELECT 1 FROM provider_account a WHERE a.provider = work_item.provider AND a.owner IS NULL AND a.next_run_at > %1$s)
+              SELECT 1 FROM provider_account a WHERE a.provider = work_item.provider AND a.next_run_at > %1$s)
             ORDER BY due_at"""
                 .formatted(now, mayRetry ? "" : " AND attempts = 0"),
             lane,
