@@ -9,7 +9,6 @@ import java.io.Serializable;
 import java.time.Instant;
 import java.util.Objects;
 import org.justonce.application.json.Nfc;
-import org.justonce.platform.StoredInstant;
 
 /** An attempt to collect an order's payment at a provider, with its own idempotency key. */
 @Entity
@@ -33,7 +32,7 @@ public class PaymentAttempt {
 
   private String body;
 
-  /** Null when the payment was opened by an older release, which recorded no attempts. */
+  /** Null if the first preview opened the payment, since it recorded no attempts. */
   @Column(name = "amount_minor")
   private Long amountMinor;
 
@@ -65,7 +64,7 @@ public class PaymentAttempt {
       int attempt,
       String providerKey,
       String body,
-      Long amountMinor,
+      long amountMinor,
       Instant now) {
     this.orderId = orderId;
     this.provider = provider;
@@ -74,11 +73,6 @@ public class PaymentAttempt {
     this.body = body;
     this.amountMinor = amountMinor;
     this.begunAt = now;
-  }
-
-  /** An active attempt for a payment that an older release opened without recording one. */
-  static PaymentAttempt forLegacyPayment(String orderId, String provider, int attempt) {
-    return new PaymentAttempt(orderId, provider, attempt, "", "", null, StoredInstant.now());
   }
 
   String orderId() {

@@ -3,7 +3,6 @@ package org.justonce.provider.checkout;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
-import java.util.ArrayList;
 import java.util.List;
 import org.justonce.payment.Arrival;
 import org.justonce.platform.Database;
@@ -20,17 +19,8 @@ public class PaymentAttempts {
   /** All attempts of an order, oldest first. Transaction: required. */
   public List<PaymentAttemptView> list(String orderId) {
     database.connect();
-    List<PaymentAttempt> attempts = new ArrayList<>(store.attempts(orderId));
+    List<PaymentAttempt> attempts = store.attempts(orderId);
     List<PaymentRequest> openRequests = store.findOpen(orderId);
-    for (PaymentRequest request : openRequests) {
-      List<PaymentAttempt> providerAttempts =
-          attempts.stream().filter(each -> each.provider().equals(request.provider())).toList();
-      if (providerAttempts.stream().allMatch(PaymentAttempt::isEnded)) {
-        attempts.add(
-            PaymentAttempt.forLegacyPayment(
-                orderId, request.provider(), providerAttempts.size() + 1));
-      }
-    }
     return attempts.stream().map(each -> each.view(openPaymentId(each, openRequests))).toList();
   }
 

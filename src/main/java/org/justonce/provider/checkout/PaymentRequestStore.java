@@ -61,7 +61,10 @@ public class PaymentRequestStore {
   void end(PaymentAttempt attempt, String paymentId, String reason) {
     attempt.end(paymentId, reason, StoredInstant.now());
     entityManager.flush();
-    deleteOpenPayment(attempt.orderId(), attempt.provider());
+    database.execute(
+        "DELETE FROM payment_request WHERE order_id = ? AND provider = ?",
+        attempt.orderId(),
+        attempt.provider());
   }
 
   /** The payments of an order that are open, at most one at each provider. */
@@ -94,11 +97,6 @@ public class PaymentRequestStore {
         payment.id(),
         payment.url(),
         Timestamp.from(StoredInstant.now()));
-  }
-
-  void deleteOpenPayment(String orderId, String provider) {
-    database.execute(
-        "DELETE FROM payment_request WHERE order_id = ? AND provider = ?", orderId, provider);
   }
 
   /** The attempt that has opened this payment, ended or not. */

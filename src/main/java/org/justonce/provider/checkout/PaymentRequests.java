@@ -272,23 +272,9 @@ public class PaymentRequests {
     }
   }
 
-  /**
-   * Loads the attempts, and repairs the rows of older releases, which record none. An open payment
-   * without an attempt gets one, and an open payment that had already ended is deleted.
-   */
   private Attempts loadAttempts(String orderId, String provider) {
     List<PaymentAttempt> all = store.attempts(orderId, provider);
-    PaymentAttempt last = all.isEmpty() ? null : all.get(all.size() - 1);
-    PaymentAttempt activeAttempt = last == null || last.isEnded() ? null : last;
-    ProviderPayment open = store.findOpen(orderId, provider).orElse(null);
-    if (open != null && all.stream().anyMatch(each -> each.hasPaymentId(open.id()))) {
-      store.deleteOpenPayment(orderId, provider);
-      return new Attempts(all, activeAttempt, null);
-    }
-    if (open != null && activeAttempt == null) {
-      activeAttempt = PaymentAttempt.forLegacyPayment(orderId, provider, all.size() + 1);
-      store.add(activeAttempt);
-    }
-    return new Attempts(all, activeAttempt, open);
+    PaymentAttempt active = all.isEmpty() || all.getLast().isEnded() ? null : all.getLast();
+    return new Attempts(all, active, store.findOpen(orderId, provider).orElse(null));
   }
 }

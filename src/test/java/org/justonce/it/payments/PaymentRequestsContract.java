@@ -292,23 +292,6 @@ abstract class PaymentRequestsContract {
     assertThat(request(0).key(id).send().json()).isEqualTo(opened.json());
   }
 
-  /** It asks by its only key, and the provider repeats what has ended. */
-  @Test
-  void whatANodeOfTheReleaseBeforeHasOpenedAgainIsForgotten() {
-    String first = request(0).send().json().getString("providerPaymentId");
-    String end = "{\"attempt\":1,\"reason\":\"the customer wants another way\"}";
-    String path = Api.ADMIN_ORDERS + "/" + order + "/payment-requests/" + PROVIDER + "/end";
-    assertThat(site.as(Api.OPERATOR).post(path, end).send().text()).contains("true");
-    String sql =
-        """
-        INSERT INTO payment_request
-          (id, order_id, provider, provider_payment_id, payment_url, opened_at)
-        SELECT '%s', order_id, provider, '%s', 'https://pay.example/old', begun_at
-        FROM payment_attempt WHERE order_id = ?""";
-    site.rows().run(sql.formatted(id, first), order);
-    assertThat(request(1).send().json().getString("providerPaymentId")).isNotEqualTo(first);
-  }
-
   @Test
   void theProviderLearnsWhereTheCustomerGoes() {
     String wishes =
