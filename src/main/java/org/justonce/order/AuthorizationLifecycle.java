@@ -34,20 +34,8 @@ record AuthorizationLifecycle(
     OrderHistory history,
     Event<ProviderWorkDue> workDue) {
 
-  // In a compact constructor, Java 17 would not see the event's type.
   @Inject
-  AuthorizationLifecycle(
-      AuthorizationStore store,
-      OrderStore orders,
-      PaymentStore payments,
-      OrderHistory history,
-      Event<ProviderWorkDue> workDue) {
-    this.store = store;
-    this.orders = orders;
-    this.payments = payments;
-    this.history = history;
-    this.workDue = workDue;
-  }
+  AuthorizationLifecycle {}
 
   /** The order's holds. This costs no query unless the order is captured manually. */
   List<PaymentAuthorization> holdsOf(Order order) {

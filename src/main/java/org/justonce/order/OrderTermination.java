@@ -28,24 +28,8 @@ record OrderTermination(
     OrderHistory history,
     Event<Outcome> outcomes) {
 
-  // In a compact constructor, Java 17 would not see the event's type.
   @Inject
-  OrderTermination(
-      OrderStore orders,
-      Reservations reservations,
-      ReceiptLocks locks,
-      ReceiptBookkeeper bookkeeper,
-      AuthorizationLifecycle authorizations,
-      OrderHistory history,
-      Event<Outcome> outcomes) {
-    this.orders = orders;
-    this.reservations = reservations;
-    this.locks = locks;
-    this.bookkeeper = bookkeeper;
-    this.authorizations = authorizations;
-    this.history = history;
-    this.outcomes = outcomes;
-  }
+  OrderTermination {}
 
   /** Only an operator may cancel during a capture, because the money may already be taken. */
   Plan<ChangeResult> planCancellation(Order order, Arrival arrival) {

@@ -44,24 +44,8 @@ public record ReceiptBookkeeper(
   /** A provider's report that has just added or changed the reversal with this id. */
   public record Report(String reversalId, PaymentReversalFact fact, Arrival arrival) {}
 
-  // In a compact constructor, Java 17 would not see the event's type.
   @Inject
-  public ReceiptBookkeeper(
-      OrderStore orders,
-      ReceiptStore receipts,
-      PaymentReversalStore reversals,
-      OrderHistory history,
-      AuthorizationStore holdStore,
-      AuthorizationLifecycle holds,
-      Event<Outcome> outcomes) {
-    this.orders = orders;
-    this.receipts = receipts;
-    this.reversals = reversals;
-    this.history = history;
-    this.holdStore = holdStore;
-    this.holds = holds;
-    this.outcomes = outcomes;
-  }
+  public ReceiptBookkeeper {}
 
   /** Books a receipt whose payments have changed, and reassigns reversals that lost their part. */
   public void book(LockedReceipt receipt, Arrival arrival) {

@@ -36,20 +36,8 @@ public record UnappliedRefundService(
     RefundStore refunds,
     Event<ProviderWorkDue> workDue) {
 
-  // In a compact constructor, Java 17 would not see the event's type.
   @Inject
-  public UnappliedRefundService(
-      OrderStore orders,
-      PaymentStore payments,
-      ReceiptLocks locks,
-      RefundStore refunds,
-      Event<ProviderWorkDue> workDue) {
-    this.orders = orders;
-    this.payments = payments;
-    this.locks = locks;
-    this.refunds = refunds;
-    this.workDue = workDue;
-  }
+  public UnappliedRefundService {}
 
   /**
    * Plans a refund of all that is left of an unapplied payment. A repeated request gets that
