@@ -37,8 +37,8 @@ public class AuditedApiKeys {
   }
 
   /** As {@link ApiKeyService#rotate}. Transaction: required; both are in it. */
-  public KeyChange rotate(String id, RotateApiKey command) {
-    KeyChange change = keys.rotate(id, command.overlap());
+  public KeyChange.Rotation rotate(String id, RotateApiKey command) {
+    KeyChange.Rotation change = keys.rotate(id, command.overlap());
     if (change instanceof KeyChange.Rotated rotated) {
       log.record(command.operator(), AuditAction.API_KEY_ROTATED, id, command.reason());
       log.record(
@@ -52,8 +52,8 @@ public class AuditedApiKeys {
    *
    * @param reason null when none was given
    */
-  public KeyChange revoke(String id, String reason, String operator) {
-    KeyChange change = keys.revoke(id);
+  public KeyChange.Revocation revoke(String id, String reason, String operator) {
+    KeyChange.Revocation change = keys.revoke(id);
     if (change instanceof KeyChange.Revoked revoked && !revoked.before()) {
       log.record(operator, AuditAction.API_KEY_REVOKED, id, reason);
     }

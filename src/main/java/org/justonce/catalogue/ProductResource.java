@@ -99,16 +99,15 @@ public class ProductResource {
   }
 
   private Response toResponse(ProductResult result) {
-    if (result instanceof ProductResult.Created created) {
-      return Response.status(Response.Status.CREATED)
-          .header(HttpHeaders.LOCATION, locationOf(created.product().sku()))
-          .entity(created.product().json())
-          .build();
-    }
-    if (result instanceof ProductResult.Changed changed) {
-      return Response.ok(changed.product().json()).build();
-    }
-    return ((ProductResult.Rejected) result).problem().toResponse();
+    return switch (result) {
+      case ProductResult.Created(ProductView product) ->
+          Response.status(Response.Status.CREATED)
+              .header(HttpHeaders.LOCATION, locationOf(product.sku()))
+              .entity(product.json())
+              .build();
+      case ProductResult.Changed(ProductView product) -> Response.ok(product.json()).build();
+      case ProductResult.Rejected rejected -> rejected.problem().toResponse();
+    };
   }
 
   /** Responds 200 with a page of stock movements, newest first. Errors: 400, 404. */
@@ -138,13 +137,13 @@ public class ProductResource {
     MovementResult result =
         catalogue.moveStock(
             MoveStock.read(requireUntruncated(sku), body), request.getUserPrincipal().getName());
-    if (result instanceof MovementResult.Moved moved) {
-      return Response.status(Response.Status.CREATED).entity(moved.movement().json()).build();
-    }
-    if (result instanceof MovementResult.AlreadyMoved duplicate) {
-      return Response.ok(duplicate.movement().json()).build();
-    }
-    return ((MovementResult.Rejected) result).problem().toResponse();
+    return switch (result) {
+      case MovementResult.Moved(StockMovement movement) ->
+          Response.status(Response.Status.CREATED).entity(movement.json()).build();
+      case MovementResult.AlreadyMoved(StockMovement movement) ->
+          Response.ok(movement.json()).build();
+      case MovementResult.Rejected rejected -> rejected.problem().toResponse();
+    };
   }
 
   /**

@@ -39,14 +39,13 @@ public class StockMovementsListener implements MessageListener {
   }
 
   private CommandResult move(MoveStock command) {
-    MovementResult result = catalogue.moveStock(command, "justonce.stock-movements");
-    if (result instanceof MovementResult.Moved moved) {
-      return new CommandResult.Done(CREATED, moved.movement().json());
-    }
-    if (result instanceof MovementResult.AlreadyMoved duplicate) {
-      return new CommandResult.Done(OK, duplicate.movement().json());
-    }
-    return new CommandResult.Rejected(((MovementResult.Rejected) result).problem());
+    return switch (catalogue.moveStock(command, "justonce.stock-movements")) {
+      case MovementResult.Moved(StockMovement movement) ->
+          new CommandResult.Done(CREATED, movement.json());
+      case MovementResult.AlreadyMoved(StockMovement movement) ->
+          new CommandResult.Done(OK, movement.json());
+      case MovementResult.Rejected rejected -> new CommandResult.Rejected(rejected.problem());
+    };
   }
 
   /** The same listener as a CDI bean, through which the queue is monitored, or polled. */

@@ -5,10 +5,19 @@ import org.justonce.application.Refusal;
 import org.justonce.order.plan.MoneyAtRisk;
 import org.justonce.order.plan.OrderEffect;
 import org.justonce.order.plan.Plan;
+import org.justonce.order.plan.PlanResult;
 import org.justonce.payment.PaymentProblem;
 
 /** The result of a {@link Correction}. */
-public sealed interface CorrectionResult {
+public sealed interface CorrectionResult extends PlanResult {
+
+  @Override
+  default boolean tookEffect() {
+    return switch (this) {
+      case Corrected corrected -> !corrected.isRepeat();
+      case Refused _ -> false;
+    };
+  }
 
   /** The books are as the operator asked; {@code isRepeat} if they were so before. */
   record Corrected(boolean isRepeat) implements CorrectionResult {}

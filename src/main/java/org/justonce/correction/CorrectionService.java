@@ -77,15 +77,12 @@ public record CorrectionService(
   }
 
   private Plan<CorrectionResult> planByKind(Correction correction, Decision decision) {
-    if (correction instanceof Correction.Move move) {
-      return planMove(move, decision);
-    }
-    if (correction instanceof Correction.Merge merge) {
-      return merges.plan(merge, decision);
-    }
-    return correction instanceof Correction.Assign assign
-        ? planAssignment(assign, decision)
-        : planWriteOff((Correction.WriteOff) correction, decision);
+    return switch (correction) {
+      case Correction.Move move -> planMove(move, decision);
+      case Correction.Merge merge -> merges.plan(merge, decision);
+      case Correction.Assign assign -> planAssignment(assign, decision);
+      case Correction.WriteOff writeOff -> planWriteOff(writeOff, decision);
+    };
   }
 
   private Plan<CorrectionResult> planMove(Correction.Move move, Decision decision) {

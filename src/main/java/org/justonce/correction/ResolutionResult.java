@@ -2,11 +2,20 @@ package org.justonce.correction;
 
 import java.util.List;
 import org.justonce.application.Refusal;
+import org.justonce.order.plan.PlanResult;
 import org.justonce.payment.PaymentView;
 import org.justonce.platform.FieldError;
 
 /** How an operator's decision about a payment ended. */
-public sealed interface ResolutionResult {
+public sealed interface ResolutionResult extends PlanResult {
+
+  @Override
+  default boolean tookEffect() {
+    return switch (this) {
+      case Resolved resolved -> !resolved.alreadyResolved();
+      case Refused _, Invalid _ -> false;
+    };
+  }
 
   /**
    * The payment is resolved in this way.

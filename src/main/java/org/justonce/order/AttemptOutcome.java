@@ -43,9 +43,10 @@ public enum AttemptOutcome {
   }
 
   static AttemptOutcome of(PaymentResult result, Door door) {
-    return result.map(
-        applied -> APPLIED,
-        paid -> ALREADY_PAID,
-        refused -> door.isFromProvider() ? UNAPPLIED : REFUSED);
+    return switch (result) {
+      case PaymentResult.Applied _ -> APPLIED;
+      case PaymentResult.AlreadyPaid _ -> ALREADY_PAID;
+      case PaymentResult.Refused _ -> door.isFromProvider() ? UNAPPLIED : REFUSED;
+    };
   }
 }

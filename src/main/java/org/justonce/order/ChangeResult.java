@@ -2,10 +2,19 @@ package org.justonce.order;
 
 import java.util.List;
 import org.justonce.application.Refusal;
+import org.justonce.order.plan.PlanResult;
 import org.justonce.platform.FieldError;
 
 /** The result of cancelling an order, requesting its capture, or extending its deadline. */
-public sealed interface ChangeResult {
+public sealed interface ChangeResult extends PlanResult {
+
+  @Override
+  default boolean tookEffect() {
+    return switch (this) {
+      case Changed changed -> !changed.isRepeat();
+      case Refused _, Invalid _ -> false;
+    };
+  }
 
   /** The order is in the requested state. {@code isRepeat} means that nothing had to change. */
   record Changed(OrderView order, boolean isRepeat) implements ChangeResult {}

@@ -67,10 +67,11 @@ public record OrderHistory(@LayersUnit EntityManager entityManager) {
   }
 
   private static String reason(PaymentResult result) {
-    return result.map(
-        applied -> null,
-        paid -> paid.difference().map(OrderHistory::code).orElse(null),
-        refused -> code(refused.refusal()));
+    return switch (result) {
+      case PaymentResult.Applied _ -> null;
+      case PaymentResult.AlreadyPaid paid -> paid.difference().map(OrderHistory::code).orElse(null);
+      case PaymentResult.Refused refused -> code(refused.refusal());
+    };
   }
 
   private static String code(Refusal refusal) {

@@ -99,15 +99,18 @@ public class OrderService {
   }
 
   private PlaceResult store(OrderPlacement.Draft draft, Consumer<OrderStore.NewOrder> store) {
-    if (draft instanceof OrderPlacement.Draft.Rejected rejected) {
-      return rejected.reason();
-    }
-    if (draft instanceof OrderPlacement.Draft.Known known) {
-      Order order = known.order();
-      outcomes.fire(DuplicateRequest.ALREADY_PLACED);
-      return new PlaceResult.PlacedBefore(orders.view(order));
-    }
-    OrderPlacement.Draft.Accepted accepted = (OrderPlacement.Draft.Accepted) draft;
+    return switch (draft) {
+      case OrderPlacement.Draft.Accepted accepted -> storeNew(accepted, store);
+      case OrderPlacement.Draft.Known(Order order) -> {
+        outcomes.fire(DuplicateRequest.ALREADY_PLACED);
+        yield new PlaceResult.PlacedBefore(orders.view(order));
+      }
+      case OrderPlacement.Draft.Rejected(PlaceResult reason) -> reason;
+    };
+  }
+
+  private PlaceResult storeNew(
+      OrderPlacement.Draft.Accepted accepted, Consumer<OrderStore.NewOrder> store) {
     Order order = accepted.order();
     List<OrderEvent> events = new ArrayList<>();
     events.add(OrderEvent.of(order, "order.placed", order.createdAt()));

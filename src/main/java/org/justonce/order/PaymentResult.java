@@ -1,30 +1,31 @@
 package org.justonce.order;
 
 import java.util.Optional;
-import java.util.function.Function;
 import org.justonce.application.Refusal;
+import org.justonce.order.plan.PlanResult;
 import org.justonce.payment.Door;
 import org.justonce.payment.PaymentOutcome;
 import org.justonce.payment.hold.AuthorizationStatus;
 
 /** How a payment fact ended. */
-public sealed interface PaymentResult {
+public sealed interface PaymentResult extends PlanResult {
 
-  /** Applies the function for the kind of this result. */
-  default <T> T map(
-      Function<Applied, T> ifApplied,
-      Function<AlreadyPaid, T> ifPaid,
-      Function<Refused, T> ifRefused) {
-    if (this instanceof Applied applied) {
-      return ifApplied.apply(applied);
-    }
-    return this instanceof AlreadyPaid paid ? ifPaid.apply(paid) : ifRefused.apply((Refused) this);
+  @Override
+  default boolean tookEffect() {
+    return switch (this) {
+      case Applied _ -> true;
+      case AlreadyPaid _, Refused _ -> false;
+    };
   }
 
   /** Whether the provider has captured another amount of the order's hold than we requested. */
   default boolean isCaptureOfOtherAmount() {
     Optional<OrderView> order =
-        map(Applied::order, paid -> Optional.of(paid.order()), refused -> Optional.empty());
+        switch (this) {
+          case Applied applied -> applied.order();
+          case AlreadyPaid paid -> Optional.of(paid.order());
+          case Refused _ -> Optional.empty();
+        };
     return order
         .map(OrderView::authorization)
         .filter(hold -> hold.status() == AuthorizationStatus.CAPTURED && hold.reason() != null)
@@ -33,10 +34,11 @@ public sealed interface PaymentResult {
 
   /** As the metrics count it. */
   default PaymentOutcome outcome(Door door) {
-    return map(
-        applied -> PaymentOutcome.APPLIED,
-        paid -> PaymentOutcome.ALREADY_PAID,
-        refused -> door.isFromProvider() ? PaymentOutcome.UNAPPLIED : PaymentOutcome.CONFLICT);
+    return switch (this) {
+      case Applied _ -> PaymentOutcome.APPLIED;
+      case AlreadyPaid _ -> PaymentOutcome.ALREADY_PAID;
+      case Refused _ -> door.isFromProvider() ? PaymentOutcome.UNAPPLIED : PaymentOutcome.CONFLICT;
+    };
   }
 
   /**

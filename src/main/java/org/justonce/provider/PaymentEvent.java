@@ -17,9 +17,10 @@ public sealed interface PaymentEvent {
     AuthorizationFact fact();
 
     default String type() {
-      return this instanceof Authorized
-          ? PaymentEventReader.AUTHORIZED
-          : PaymentEventReader.AUTHORIZATION_ENDED;
+      return switch (this) {
+        case Authorized _ -> PaymentEventReader.AUTHORIZED;
+        case AuthorizationEnded _ -> PaymentEventReader.AUTHORIZATION_ENDED;
+      };
     }
   }
 
@@ -71,9 +72,12 @@ public sealed interface PaymentEvent {
 
   /** Its type, if money has moved by it. */
   default Optional<String> typeOfMoney() {
-    if (this instanceof GivenBack back && back.fact().change().isBooked()) {
-      return Optional.of(back.fact().change().type());
-    }
-    return this instanceof Settled ? Optional.of("payment.settled") : Optional.empty();
+    return switch (this) {
+      case Settled _ -> Optional.of("payment.settled");
+      case GivenBack(PaymentReversalFact fact) when fact.change().isBooked() ->
+          Optional.of(fact.change().type());
+      case GivenBack _, OfHold _, Processing _, Incomplete _, Ended _, Unknown _ ->
+          Optional.empty();
+    };
   }
 }

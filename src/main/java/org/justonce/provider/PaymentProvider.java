@@ -270,16 +270,12 @@ public final class PaymentProvider {
   }
 
   private <T> ProviderOutcome<T> logged(ProviderOutcome<T> outcome) {
-    if (outcome instanceof ProviderOutcome.NotDone<T> rejected) {
-      LOG.warn(
-          "Payment provider "
-              + name()
-              + " refused, "
-              + rejected.reason()
-              + ": "
-              + rejected.detail());
-    } else if (outcome instanceof ProviderOutcome.Unknown<T> unknown) {
-      LOG.warn("Payment provider " + name() + " " + unknown.detail());
+    switch (outcome) {
+      case ProviderOutcome.Done<T> _ -> {}
+      case ProviderOutcome.NotDone<T>(String reason, String detail) ->
+          LOG.warn("Payment provider " + name() + " refused, " + reason + ": " + detail);
+      case ProviderOutcome.Unknown<T> unknown ->
+          LOG.warn("Payment provider " + name() + " " + unknown.detail());
     }
     return outcome;
   }

@@ -149,13 +149,16 @@ public class ProviderEventStore {
   /** A sentence that names the unreadable field of a stored event; empty if there is none. */
   public static Optional<String> parseErrorOf(String provider, String body) {
     try {
-      PaymentEvent event = PaymentEventReader.ofCallback(provider, body);
-      if (event instanceof PaymentEvent.Incomplete incomplete) {
-        return Optional.of(incomplete.reason());
-      }
-      return event instanceof PaymentEvent.Unknown unknown
-          ? Optional.ofNullable(unknown.fault())
-          : Optional.empty();
+      return switch (PaymentEventReader.ofCallback(provider, body)) {
+        case PaymentEvent.Incomplete incomplete -> Optional.of(incomplete.reason());
+        case PaymentEvent.Unknown unknown -> Optional.ofNullable(unknown.fault());
+        case PaymentEvent.Settled _,
+            PaymentEvent.OfHold _,
+            PaymentEvent.Processing _,
+            PaymentEvent.Ended _,
+            PaymentEvent.GivenBack _ ->
+            Optional.empty();
+      };
     } catch (PaymentEventReader.Unreadable e) {
       return Optional.of(e.getMessage());
     }

@@ -60,10 +60,11 @@ public sealed interface ProviderOutcome<T> {
 
   /** Describes the failure for operators; empty if the call succeeded. */
   default Optional<String> failureMessage(String provider) {
-    if (this instanceof Unknown<T> unknown) {
-      return Optional.of("The provider " + provider + " " + unknown.detail());
-    }
-    return this instanceof NotDone<T> rejected ? Optional.of(rejected.detail()) : Optional.empty();
+    return switch (this) {
+      case Done<T> _ -> Optional.empty();
+      case NotDone<T> rejected -> Optional.of(rejected.detail());
+      case Unknown<T> unknown -> Optional.of("The provider " + provider + " " + unknown.detail());
+    };
   }
 
   default Optional<T> resultIfDone() {

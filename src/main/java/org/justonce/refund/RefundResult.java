@@ -3,9 +3,18 @@ package org.justonce.refund;
 import java.util.List;
 import org.justonce.application.Refusal;
 import org.justonce.order.plan.Plan;
+import org.justonce.order.plan.PlanResult;
 
 /** The result of a refund command. A refund has one part for each payment that it draws on. */
-public sealed interface RefundResult {
+public sealed interface RefundResult extends PlanResult {
+
+  @Override
+  default boolean tookEffect() {
+    return switch (this) {
+      case Accepted _ -> true;
+      case Repeated _, Refused _ -> false;
+    };
+  }
 
   /** The command took effect. A new refund is sent to its provider after the commit. */
   public record Accepted(List<Refund> parts) implements RefundResult {

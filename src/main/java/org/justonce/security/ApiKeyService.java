@@ -83,7 +83,7 @@ public class ApiKeyService {
    *     last-operator-key} when it is the last one of an operator and there is no overlap, since
    *     nobody would have a key if the answer were lost
    */
-  public KeyChange rotate(String id, Duration overlap) {
+  public KeyChange.Rotation rotate(String id, Duration overlap) {
     keys.guard();
     ApiKey old = keys.find(id).orElse(null);
     if (old == null) {
@@ -115,7 +115,7 @@ public class ApiKeyService {
    * @return {@link KeyChange.Revoked}, also when it was disabled before; or {@link
    *     KeyChange.Refused}: 404 {@code api-key-not-found}, 409 {@code last-operator-key}
    */
-  public KeyChange revoke(String id) {
+  public KeyChange.Revocation revoke(String id) {
     keys.guard();
     ApiKey key = keys.find(id).orElse(null);
     if (key == null) {
@@ -164,13 +164,13 @@ public class ApiKeyService {
     disabled.accept(new ApiKeyDisabled(key.keyHash()));
   }
 
-  private static KeyChange lastOfOperators() {
+  private static KeyChange.Refused lastOfOperators() {
     return refused(
         ApiKeyProblem.LAST_OPERATOR_KEY,
         "No other key with the role 'ops' is enabled without an end date.");
   }
 
-  private static KeyChange refused(ApiKeyProblem type, String detail) {
+  private static KeyChange.Refused refused(ApiKeyProblem type, String detail) {
     return new KeyChange.Refused(Problem.of(type, detail));
   }
 }

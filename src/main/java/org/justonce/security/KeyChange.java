@@ -5,6 +5,12 @@ import org.justonce.platform.Problem;
 /** How a change to the API keys ended. */
 public sealed interface KeyChange {
 
+  /** How a rotation ended. */
+  sealed interface Rotation extends KeyChange {}
+
+  /** How a revocation ended. */
+  sealed interface Revocation extends KeyChange {}
+
   /**
    * There is a new key.
    *
@@ -12,7 +18,7 @@ public sealed interface KeyChange {
    * @param text of the new one, for its client alone
    * @param replaced the one whose place it takes
    */
-  record Rotated(ApiKeyView key, String text, ApiKeyView replaced) implements KeyChange {
+  record Rotated(ApiKeyView key, String text, ApiKeyView replaced) implements Rotation {
 
     /** Without the text. */
     @Override
@@ -26,8 +32,8 @@ public sealed interface KeyChange {
    *
    * @param before whether it was so before
    */
-  record Revoked(ApiKeyView key, boolean before) implements KeyChange {}
+  record Revoked(ApiKeyView key, boolean before) implements Revocation {}
 
   /** Nothing was changed. */
-  record Refused(Problem problem) implements KeyChange {}
+  record Refused(Problem problem) implements Rotation, Revocation {}
 }

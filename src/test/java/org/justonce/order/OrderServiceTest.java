@@ -53,12 +53,12 @@ class OrderServiceTest {
 
   private String pay(Door channel, String orderId, String reference, long amountMinor) {
     PaymentFact fact = new PaymentFact("demo", sku + reference, orderId, amountMinor, "EUR");
-    return shop.orders
-        .markPaid(TenantScope.ALL, fact, new Arrival(channel, "delivery", "{}"))
-        .map(
-            applied -> "applied",
-            paid -> "already-paid",
-            rejected -> rejected.refusal().problem().code());
+    return switch (shop.orders.markPaid(
+        TenantScope.ALL, fact, new Arrival(channel, "delivery", "{}"))) {
+      case PaymentResult.Applied _ -> "applied";
+      case PaymentResult.AlreadyPaid _ -> "already-paid";
+      case PaymentResult.Refused rejected -> rejected.refusal().problem().code();
+    };
   }
 
   private String place(int quantity, String reference) {

@@ -107,15 +107,11 @@ public class AdminApiKeyResource {
   @Idempotent
   @Consumes(MediaType.APPLICATION_JSON)
   public Response rotate(@PathParam("id") String id, RequestDocument body) {
-    KeyChange change = changes.rotate(id, RotateApiKey.read(body, CurrentCaller.name()));
-    if (change instanceof KeyChange.Rotated rotated) {
-      return created(
-          rotated.key(),
-          rotated.text(),
-          JSON.createObjectBuilder(rotated.key().json())
-              .add("replaces", rotated.replaced().json()));
-    }
-    return refused(change);
+    return switch (changes.rotate(id, RotateApiKey.read(body, CurrentCaller.name()))) {
+      case KeyChange.Rotated(ApiKeyView key, String text, ApiKeyView replaced) ->
+          created(key, text, JSON.createObjectBuilder(key.json()).add("replaces", replaced.json()));
+      case KeyChange.Refused refused -> refused.problem().toResponse();
+    };
   }
 
   private Response created(ApiKeyView key, String text, JsonObjectBuilder answer) {
@@ -135,11 +131,10 @@ public class AdminApiKeyResource {
   @DELETE
   @Path("{id}")
   public Response revoke(@PathParam("id") String id, @QueryParam("reason") String reason) {
-    KeyChange change = changes.revoke(id, readReason(reason), CurrentCaller.name());
-    if (change instanceof KeyChange.Revoked revoked) {
-      return Response.ok(revoked.key().json()).build();
-    }
-    return refused(change);
+    return switch (changes.revoke(id, readReason(reason), CurrentCaller.name())) {
+      case KeyChange.Revoked revoked -> Response.ok(revoked.key().json()).build();
+      case KeyChange.Refused refused -> refused.problem().toResponse();
+    };
   }
 
   private static String readReason(String reason) {
@@ -157,9 +152,5 @@ public class AdminApiKeyResource {
           "'reason' must have at most " + LONGEST_REASON + " characters.");
     }
     return reason;
-  }
-
-  private static Response refused(KeyChange change) {
-    return ((KeyChange.Refused) change).problem().toResponse();
   }
 }

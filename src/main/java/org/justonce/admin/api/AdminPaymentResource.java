@@ -15,6 +15,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.util.function.Function;
 import org.justonce.accounting.ownership.TenantTable;
 import org.justonce.admin.MarkOrderPaid;
 import org.justonce.admin.Reason;
@@ -77,14 +78,15 @@ public class AdminPaymentResource {
         .recordPayment(command)
         .map(
             result ->
-                result instanceof ResolutionResult.Resolved recorded
-                    ? Response.status(
-                            recorded.alreadyResolved()
-                                ? Response.Status.OK
-                                : Response.Status.CREATED)
-                        .entity(payments.asVisible(recorded.payment()).json())
-                        .build()
-                    : answer(result),
+                toResponse(
+                    result,
+                    recorded ->
+                        Response.status(
+                                recorded.alreadyResolved()
+                                    ? Response.Status.OK
+                                    : Response.Status.CREATED)
+                            .entity(payments.asVisible(recorded.payment()).json())
+                            .build()),
             AdminApprovalResource::approvalPending);
   }
 
@@ -107,22 +109,27 @@ public class AdminPaymentResource {
   @RolesAllowed({Roles.FINANCE, Roles.OPS})
   public Response resolve(@PathParam("id") String id, RequestDocument body) {
     ResolvePayment command = ResolvePayment.read(body, CurrentCaller.name());
-    return money.resolve(id, command).map(this::answer, AdminApprovalResource::approvalPending);
+    return money
+        .resolve(id, command)
+        .map(result -> toResponse(result, this::resolved), AdminApprovalResource::approvalPending);
   }
 
-  private Response answer(ResolutionResult result) {
-    if (result instanceof ResolutionResult.Resolved resolved) {
-      return Response.ok(
-              JSON.createObjectBuilder()
-                  .add("alreadyResolved", resolved.alreadyResolved())
-                  .add("payment", payments.asVisible(resolved.payment()).json())
-                  .build())
-          .build();
-    }
-    if (result instanceof ResolutionResult.Invalid invalid) {
-      return Problem.validation(invalid.errors()).toResponse();
-    }
-    return Refusals.toResponse(((ResolutionResult.Refused) result).refusal());
+  private Response resolved(ResolutionResult.Resolved resolved) {
+    return Response.ok(
+            JSON.createObjectBuilder()
+                .add("alreadyResolved", resolved.alreadyResolved())
+                .add("payment", payments.asVisible(resolved.payment()).json())
+                .build())
+        .build();
+  }
+
+  private static Response toResponse(
+      ResolutionResult result, Function<ResolutionResult.Resolved, Response> ifResolved) {
+    return switch (result) {
+      case ResolutionResult.Resolved resolved -> ifResolved.apply(resolved);
+      case ResolutionResult.Invalid invalid -> Problem.validation(invalid.errors()).toResponse();
+      case ResolutionResult.Refused refused -> Refusals.toResponse(refused.refusal());
+    };
   }
 
   /**

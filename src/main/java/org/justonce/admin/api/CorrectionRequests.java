@@ -25,10 +25,10 @@ final class CorrectionRequests {
   }
 
   private static Response toResponse(CorrectionResult result) {
-    return result instanceof CorrectionResult.Corrected corrected
-        ? Response.ok(
-                JSON.createObjectBuilder().add("alreadyCorrected", corrected.isRepeat()).build())
-            .build()
-        : Refusals.toResponse(((CorrectionResult.Refused) result).refusal());
+    return switch (result) {
+      case CorrectionResult.Corrected(boolean isRepeat) ->
+          Response.ok(JSON.createObjectBuilder().add("alreadyCorrected", isRepeat).build()).build();
+      case CorrectionResult.Refused refused -> Refusals.toResponse(refused.refusal());
+    };
   }
 }

@@ -8,20 +8,16 @@ import java.util.Set;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.admin.AuditLog;
 import org.justonce.application.Refusal;
-import org.justonce.correction.CorrectionResult;
-import org.justonce.correction.ResolutionResult;
-import org.justonce.order.ChangeResult;
 import org.justonce.order.OrderProblem;
-import org.justonce.order.PaymentResult;
 import org.justonce.order.plan.MoneyAtRisk;
 import org.justonce.order.plan.Plan;
+import org.justonce.order.plan.PlanResult;
 import org.justonce.order.query.OrderQueries;
 import org.justonce.order.query.PaymentQueries;
 import org.justonce.payment.PaymentProblem;
 import org.justonce.platform.Database;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.ProblemType;
-import org.justonce.refund.RefundResult;
 import org.justonce.security.ApiClient;
 import org.justonce.security.ApprovalThresholds;
 import org.justonce.security.AuditAction;
@@ -71,7 +67,8 @@ class ApprovalGate {
   }
 
   /** Executes the current operator's action, or stores it for a second person's approval. */
-  <T> ResultOrApproval<T> submit(MoneyAction<T> action, Confirmation confirmation) {
+  <T extends PlanResult> ResultOrApproval<T> submit(
+      MoneyAction<T> action, Confirmation confirmation) {
     ApiClient caller = CurrentCaller.get();
     Plan<T> plan = action.planner().get();
     Optional<MoneyAtRisk> risk = plan.risk();
@@ -97,7 +94,7 @@ class ApprovalGate {
               .orElseGet(() -> requestApproval(action.request(), risk.get(), caller)));
     }
     T result = execute(action, plan);
-    if (tookEffect(result) && thresholds.hasDailyLimits()) {
+    if (result.tookEffect() && thresholds.hasDailyLimits()) {
       dailyTotals.add(caller, risk.orElseThrow());
     }
     return ResultOrApproval.done(result);
@@ -161,7 +158,8 @@ class ApprovalGate {
    *
    * @return the reason why the action was not executed; empty on success
    */
-  <T> Optional<String> executeApproved(Approval approval, MoneyAction<T> action) {
+  <T extends PlanResult> Optional<String> executeApproved(
+      Approval approval, MoneyAction<T> action) {
     Plan<T> plan = action.planner().get();
     Optional<String> failure =
         approval.whyOutdated(plan, isStrict).or(() -> failureOf(execute(action, plan)));
@@ -198,9 +196,9 @@ class ApprovalGate {
     auditApproval(approval, AuditAction.APPROVAL_REJECTED, reason, Outcome.REJECTED);
   }
 
-  private <T> T execute(MoneyAction<T> action, Plan<T> plan) {
+  private <T extends PlanResult> T execute(MoneyAction<T> action, Plan<T> plan) {
     T result = plan.execute();
-    if (tookEffect(result)) {
+    if (result.tookEffect()) {
       MoneyRequest request = action.request();
       MoneyAtRisk moved =
           plan.risk()
@@ -234,18 +232,7 @@ class ApprovalGate {
         : new AuditedMoney(orderId, minor, currency, outcome);
   }
 
-  /** Whether the result is neither a rejection nor a repeat. Unknown result types give true. */
-  private static boolean tookEffect(Object result) {
-    return failureOf(result).isEmpty()
-        && !(result instanceof ResolutionResult.Invalid)
-        && !(result instanceof RefundResult.Repeated)
-        && !(result instanceof CorrectionResult.Corrected corrected && corrected.isRepeat())
-        && !(result instanceof PaymentResult.AlreadyPaid)
-        && !(result instanceof ChangeResult.Changed changed && changed.isRepeat())
-        && !(result instanceof ResolutionResult.Resolved resolved && resolved.alreadyResolved());
-  }
-
-  private static Optional<String> failureOf(Object result) {
+  private static Optional<String> failureOf(PlanResult result) {
     return result instanceof Refusal.Result rejected
         ? Optional.of(rejected.refusal().detail())
         : Optional.empty();

@@ -17,6 +17,7 @@ import org.justonce.order.OrderProblem;
 import org.justonce.order.OrderService;
 import org.justonce.order.PaymentResult;
 import org.justonce.order.command.CapturePayment;
+import org.justonce.order.plan.PlanResult;
 import org.justonce.order.query.PaymentQueries;
 import org.justonce.payment.Decision;
 import org.justonce.payment.PaymentProblem;
@@ -71,7 +72,7 @@ public class DualControl {
     return commands;
   }
 
-  private <T> ResultOrApproval<T> submit(MoneyAction<T> action) {
+  private <T extends PlanResult> ResultOrApproval<T> submit(MoneyAction<T> action) {
     return gate.submit(action, confirmation);
   }
 
@@ -122,21 +123,20 @@ public class DualControl {
 
   private Optional<Refusal> checkOwnership(Correction correction) {
     String id = correction.targetId();
-    if (correction instanceof Correction.Move move) {
-      return checkPayment(id)
-          .or(() -> Optional.ofNullable(move.orderId()).flatMap(this::checkOrder));
-    }
-    if (correction instanceof Correction.Merge merge) {
-      return checkPayment(id).or(() -> checkPayment(merge.paymentId()));
-    }
-    return correction instanceof Correction.WriteOff
-        ? checkOrder(id)
-        : payments
-            .receiptOfReversal(id)
-            .filter(
-                receipt ->
-                    receipt.parts().stream().anyMatch(part -> checkPayment(part.id()).isPresent()))
-            .map(shared -> PaymentProblem.reversalNotFound(id));
+    return switch (correction) {
+      case Correction.Move move ->
+          checkPayment(id).or(() -> Optional.ofNullable(move.orderId()).flatMap(this::checkOrder));
+      case Correction.Merge merge -> checkPayment(id).or(() -> checkPayment(merge.paymentId()));
+      case Correction.WriteOff _ -> checkOrder(id);
+      case Correction.Assign _ ->
+          payments
+              .receiptOfReversal(id)
+              .filter(
+                  receipt ->
+                      receipt.parts().stream()
+                          .anyMatch(part -> checkPayment(part.id()).isPresent()))
+              .map(_ -> PaymentProblem.reversalNotFound(id));
+    };
   }
 
   private Optional<Refusal> checkOrder(String id) {

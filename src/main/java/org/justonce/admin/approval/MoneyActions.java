@@ -142,10 +142,12 @@ record MoneyActions(
   }
 
   private ResolutionResult toResolution(String paymentId, RefundResult result) {
-    return result instanceof RefundResult.Refused refused
-        ? new ResolutionResult.Refused(refused.refusal())
-        : new ResolutionResult.Resolved(
-            payments.find(paymentId).orElseThrow(), result instanceof RefundResult.Repeated);
+    return switch (result) {
+      case RefundResult.Accepted _, RefundResult.Repeated _ ->
+          new ResolutionResult.Resolved(
+              payments.find(paymentId).orElseThrow(), !result.tookEffect());
+      case RefundResult.Refused refused -> new ResolutionResult.Refused(refused.refusal());
+    };
   }
 
   private MoneyAction<CorrectionResult> forCorrection(Correction correction, Decision decision) {

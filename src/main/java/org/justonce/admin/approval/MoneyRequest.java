@@ -9,7 +9,6 @@ import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonValue;
 import java.util.List;
-import java.util.Map;
 import org.justonce.admin.MarkOrderPaid;
 import org.justonce.admin.ResolvePayment;
 import org.justonce.application.json.NullableText;
@@ -175,21 +174,14 @@ public record MoneyRequest(Kind kind, String targetId, JsonObject details, Strin
   }
 
   static MoneyRequest of(Correction correction, Decision decision) {
-    Map<Class<?>, Kind> kinds =
-        Map.of(
-            Correction.Move.class,
-            Kind.MOVE_PAYMENT,
-            Correction.Merge.class,
-            Kind.MERGE_PAYMENTS,
-            Correction.WriteOff.class,
-            Kind.WRITE_OFF,
-            Correction.Assign.class,
-            Kind.ASSIGN_REVERSAL);
-    return new MoneyRequest(
-        kinds.get(correction.getClass()),
-        correction.targetId(),
-        correction.json(),
-        decision.note());
+    Kind kind =
+        switch (correction) {
+          case Correction.Move _ -> Kind.MOVE_PAYMENT;
+          case Correction.Merge _ -> Kind.MERGE_PAYMENTS;
+          case Correction.WriteOff _ -> Kind.WRITE_OFF;
+          case Correction.Assign _ -> Kind.ASSIGN_REVERSAL;
+        };
+    return new MoneyRequest(kind, correction.targetId(), correction.json(), decision.note());
   }
 
   static MoneyRequest of(String refundId, RefundRecord record, Decision decision) {

@@ -16,28 +16,33 @@ public final class ChangeResponses {
   /** Builds the HTTP response, 200 for a repeat. {@code toJson} selects the visible fields. */
   public static Response toResponse(
       ChangeResult result, Response.Status success, Function<OrderView, JsonObject> toJson) {
-    return result instanceof ChangeResult.Changed changed
-        ? Response.status(status(changed, success))
-            .entity(toJson.apply(changed.order()))
-            .tag(changed.order().version())
-            .build()
-        : problem(result).toResponse();
+    return switch (result) {
+      case ChangeResult.Changed changed ->
+          Response.status(status(changed, success))
+              .entity(toJson.apply(changed.order()))
+              .tag(changed.order().version())
+              .build();
+      case ChangeResult.Refused refused -> problem(refused).toResponse();
+      case ChangeResult.Invalid invalid -> Problem.validation(invalid.errors()).toResponse();
+    };
   }
 
   /** Builds the JMS reply, with the same status and body as the HTTP response. */
   static CommandResult toReply(ChangeResult result, Response.Status success) {
-    return result instanceof ChangeResult.Changed changed
-        ? new CommandResult.Done(status(changed, success).getStatusCode(), changed.order().json())
-        : new CommandResult.Rejected(problem(result));
+    return switch (result) {
+      case ChangeResult.Changed changed ->
+          new CommandResult.Done(status(changed, success).getStatusCode(), changed.order().json());
+      case ChangeResult.Refused refused -> new CommandResult.Rejected(problem(refused));
+      case ChangeResult.Invalid invalid ->
+          new CommandResult.Rejected(Problem.validation(invalid.errors()));
+    };
   }
 
   private static Response.Status status(ChangeResult.Changed changed, Response.Status success) {
     return changed.isRepeat() ? Response.Status.OK : success;
   }
 
-  private static Problem problem(ChangeResult result) {
-    return result instanceof ChangeResult.Refused rejected
-        ? Problem.of(rejected.refusal().problem(), rejected.refusal().detail())
-        : Problem.validation(((ChangeResult.Invalid) result).errors());
+  private static Problem problem(ChangeResult.Refused refused) {
+    return Problem.of(refused.refusal().problem(), refused.refusal().detail());
   }
 }

@@ -76,16 +76,12 @@ public class OrderResource {
   }
 
   private Response toResponse(PlaceResult result) {
-    if (result instanceof PlaceResult.Placed placed) {
-      return orderResponse(Response.Status.CREATED, placed.order());
-    }
-    if (result instanceof PlaceResult.PlacedBefore placed) {
-      return orderResponse(Response.Status.OK, placed.order());
-    }
-    if (result instanceof PlaceResult.Invalid invalid) {
-      return Problem.validation(invalid.errors()).toResponse();
-    }
-    return ((PlaceResult.Refused) result).problem().toResponse();
+    return switch (result) {
+      case PlaceResult.Placed(OrderView order) -> orderResponse(Response.Status.CREATED, order);
+      case PlaceResult.PlacedBefore(OrderView order) -> orderResponse(Response.Status.OK, order);
+      case PlaceResult.Invalid invalid -> Problem.validation(invalid.errors()).toResponse();
+      case PlaceResult.Refused refused -> refused.problem().toResponse();
+    };
   }
 
   private Response orderResponse(Response.Status status, OrderView order) {

@@ -84,21 +84,20 @@ public class OrdersListener implements MessageListener {
   private CommandResult execute(OrderMessage message) {
     TenantScope tenant = TenantScope.of(message.tenant());
     Arrival viaQueue = new Arrival(Door.QUEUE, null, null);
-    if (message instanceof OrderMessage.Capture request) {
-      return ChangeResponses.toReply(
-          captures.capture(tenant, request.orderId(), request.command(), viaQueue),
-          Response.Status.ACCEPTED);
-    }
-    if (message instanceof OrderMessage.Extend request) {
-      return ChangeResponses.toReply(
-          deadlines.extend(tenant, request.orderId(), request.command(), viaQueue),
-          Response.Status.OK);
-    }
-    if (message instanceof OrderMessage.Cancel request) {
-      return ChangeResponses.toReply(
-          orders.cancel(tenant, request.orderId(), viaQueue), Response.Status.OK);
-    }
-    return place((OrderMessage.Place) message);
+    return switch (message) {
+      case OrderMessage.Place order -> place(order);
+      case OrderMessage.Capture request ->
+          ChangeResponses.toReply(
+              captures.capture(tenant, request.orderId(), request.command(), viaQueue),
+              Response.Status.ACCEPTED);
+      case OrderMessage.Extend request ->
+          ChangeResponses.toReply(
+              deadlines.extend(tenant, request.orderId(), request.command(), viaQueue),
+              Response.Status.OK);
+      case OrderMessage.Cancel request ->
+          ChangeResponses.toReply(
+              orders.cancel(tenant, request.orderId(), viaQueue), Response.Status.OK);
+    };
   }
 
   private CommandResult place(OrderMessage.Place order) {
@@ -108,17 +107,13 @@ public class OrdersListener implements MessageListener {
           Problem.validation(
               List.of(new FieldError("tenant", "unknown-tenant", "is no tenant with an API key"))));
     }
-    PlaceResult result = orders.place(order.tenant(), order.command());
-    if (result instanceof PlaceResult.Placed placed) {
-      return new CommandResult.Done(CREATED, placed.order().json());
-    }
-    if (result instanceof PlaceResult.PlacedBefore placed) {
-      return new CommandResult.Done(OK, placed.order().json());
-    }
-    if (result instanceof PlaceResult.Invalid invalid) {
-      return new CommandResult.Rejected(Problem.validation(invalid.errors()));
-    }
-    return new CommandResult.Rejected(((PlaceResult.Refused) result).problem());
+    return switch (orders.place(order.tenant(), order.command())) {
+      case PlaceResult.Placed placed -> new CommandResult.Done(CREATED, placed.order().json());
+      case PlaceResult.PlacedBefore placed -> new CommandResult.Done(OK, placed.order().json());
+      case PlaceResult.Invalid invalid ->
+          new CommandResult.Rejected(Problem.validation(invalid.errors()));
+      case PlaceResult.Refused refused -> new CommandResult.Rejected(refused.problem());
+    };
   }
 
   /** The listener as a CDI bean, for the code that monitors the queue or polls it for messages. */

@@ -19,13 +19,15 @@ public final class PaidAnswer {
    * @param json how the order is shown
    */
   public static Response of(PaymentResult result, Function<OrderView, JsonObject> json) {
-    return result.map(
-        applied ->
-            Response.status(Response.Status.CREATED)
-                .entity(paid(json.apply(applied.order().orElseThrow()), false))
-                .build(),
-        already -> Response.ok(paid(json.apply(already.order()), true)).build(),
-        refused -> Refusals.toResponse(refused.refusal()));
+    return switch (result) {
+      case PaymentResult.Applied applied ->
+          Response.status(Response.Status.CREATED)
+              .entity(paid(json.apply(applied.order().orElseThrow()), false))
+              .build();
+      case PaymentResult.AlreadyPaid already ->
+          Response.ok(paid(json.apply(already.order()), true)).build();
+      case PaymentResult.Refused refused -> Refusals.toResponse(refused.refusal());
+    };
   }
 
   private static JsonObject paid(JsonObject order, boolean alreadyPaid) {

@@ -56,12 +56,10 @@ public class PaymentRequestResource {
     }
     // This also withholds the link of an open payment, which on a copy is a real customer's.
     outbound.requireOn(ProviderProblem.FAILED);
-    PaymentRequestState state =
-        service.open(tenant, Identifiers.inSmallLetters(orderId), provider, command);
-    if (state instanceof PaymentRequestState.Opened opened) {
-      return Response.accepted(opened.payment().json()).build();
-    }
-    return Refusals.toResponse(((PaymentRequestState.Refused) state).refusal());
+    return switch (service.open(tenant, Identifiers.inSmallLetters(orderId), provider, command)) {
+      case PaymentRequestState.Opened opened -> Response.accepted(opened.payment().json()).build();
+      case PaymentRequestState.Refused refused -> Refusals.toResponse(refused.refusal());
+    };
   }
 
   private PaymentProvider provider(RequestDocument body, RequestPayment command) {

@@ -32,18 +32,24 @@ public record PaymentRequestService(PaymentRequests requests, ProviderAccountSto
    * <p>Transaction: the opened payment is stored in the caller's transaction, or in a new one if
    * there is none. No lock or connection is held during the call.
    *
-   * @return {@code Opened} or {@code Refused}
    * @throws ProblemException 502 {@code provider-failed}, 504 {@code provider-timeout}: the next
    *     request retries with the same key, or with a new key if the attempt has ended. A rejection
    *     by the provider is not retryable. 422 for a URL that the provider cannot take
    */
-  public PaymentRequestState open(
+  public PaymentRequestState.Result open(
       String tenant, String orderId, PaymentProvider provider, RequestPayment command) {
-    PaymentRequestState state =
-        requests.findOrBeginAttempt(tenant, orderId, provider, command.encodedFor(provider));
-    if (!(state instanceof PaymentRequestState.NotYetOpened toOpen)) {
-      return state;
-    }
+    return switch (requests.findOrBeginAttempt(
+        tenant, orderId, provider, command.encodedFor(provider))) {
+      case PaymentRequestState.Result result -> result;
+      case PaymentRequestState.NotYetOpened toOpen -> send(tenant, toOpen, provider, command);
+    };
+  }
+
+  private PaymentRequestState.Result send(
+      String tenant,
+      PaymentRequestState.NotYetOpened toOpen,
+      PaymentProvider provider,
+      RequestPayment command) {
     PaymentAttempt attempt = toOpen.attempt();
     boolean isStale = attempt.begunAt().plus(STALE_AFTER).isBefore(StoredInstant.now());
     ProviderOutcome<ProviderPayment> outcome =
@@ -55,22 +61,23 @@ public record PaymentRequestService(PaymentRequests requests, ProviderAccountSto
                 toOpen.due().reference(),
                 toOpen.due().expiresAt(),
                 accounts.findOrCreate(provider.name()).installationId()));
-    if (outcome instanceof ProviderOutcome.NotDone<ProviderPayment> rejected) {
-      requests.endRejected(attempt, rejected.reason());
-      if (isStale) {
-        return open(tenant, orderId, provider, command);
+    return switch (outcome) {
+      case ProviderOutcome.Done<ProviderPayment>(ProviderPayment payment) ->
+          requests.recordOpened(tenant, attempt.orderId(), attempt, payment, provider.canBeAsked());
+      case ProviderOutcome.NotDone<ProviderPayment>(String reason, String detail) -> {
+        requests.endRejected(attempt, reason);
+        if (!isStale) {
+          throw new RejectedByProviderException(reason, detail);
+        }
+        yield open(tenant, attempt.orderId(), provider, command);
       }
-      throw new RejectedByProviderException(rejected.reason(), rejected.detail());
-    }
-    if (outcome instanceof ProviderOutcome.Unknown<ProviderPayment> unknown) {
-      if (unknown.cause() == ProviderOutcome.Cause.REPLAYED_FAILURE) {
-        // This key will never yield a link, and nobody can pay without the page's link.
-        requests.endAfterReplayedFailure(attempt);
+      case ProviderOutcome.Unknown<ProviderPayment> unknown -> {
+        if (unknown.cause() == ProviderOutcome.Cause.REPLAYED_FAILURE) {
+          // This key will never yield a link, and nobody can pay without the page's link.
+          requests.endAfterReplayedFailure(attempt);
+        }
+        throw unknown.toProblem();
       }
-      throw unknown.toProblem();
-    }
-    boolean supportsLookups = provider.canBeAsked();
-    return requests.recordOpened(
-        tenant, orderId, attempt, outcome.resultIfDone().orElseThrow(), supportsLookups);
+    };
   }
 }

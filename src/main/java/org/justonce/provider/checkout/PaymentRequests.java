@@ -51,10 +51,14 @@ public class PaymentRequests {
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   PaymentRequestState findOrBeginAttempt(
       String tenant, String orderId, PaymentProvider provider, RequestPayment command) {
-    DueResult dueOrRejection = orders.lockDue(TenantScope.of(tenant), orderId);
-    if (!(dueOrRejection instanceof DueResult.Due due)) {
-      return new PaymentRequestState.Refused(((DueResult.Refused) dueOrRejection).refusal());
-    }
+    return switch (orders.lockDue(TenantScope.of(tenant), orderId)) {
+      case DueResult.Due due -> findOrBeginAttemptFor(due, orderId, provider, command);
+      case DueResult.Refused(Refusal refusal) -> new PaymentRequestState.Refused(refusal);
+    };
+  }
+
+  private PaymentRequestState findOrBeginAttemptFor(
+      DueResult.Due due, String orderId, PaymentProvider provider, RequestPayment command) {
     boolean supportsHolds = provider.holds();
     if (due.manualCapture() && !supportsHolds) {
       return new PaymentRequestState.Refused(
@@ -107,16 +111,24 @@ public class PaymentRequests {
    *     the id to another order
    */
   @Transactional
-  PaymentRequestState recordOpened(
+  PaymentRequestState.Result recordOpened(
       String tenant,
       String orderId,
       PaymentAttempt attempt,
       ProviderPayment payment,
       boolean supportsLookups) {
-    DueResult dueOrRejection = orders.lockDue(TenantScope.of(tenant), orderId);
-    if (!(dueOrRejection instanceof DueResult.Due due)) {
-      return new PaymentRequestState.Refused(((DueResult.Refused) dueOrRejection).refusal());
-    }
+    return switch (orders.lockDue(TenantScope.of(tenant), orderId)) {
+      case DueResult.Due due -> recordOpenedFor(due, orderId, attempt, payment, supportsLookups);
+      case DueResult.Refused(Refusal refusal) -> new PaymentRequestState.Refused(refusal);
+    };
+  }
+
+  private PaymentRequestState.Opened recordOpenedFor(
+      DueResult.Due due,
+      String orderId,
+      PaymentAttempt attempt,
+      ProviderPayment payment,
+      boolean supportsLookups) {
     Attempts current = loadAttempts(orderId, attempt.provider());
     if (!current.hasActive() || !current.attempt().isForAmount(due.amountMinor())) {
       throw concurrentChange();

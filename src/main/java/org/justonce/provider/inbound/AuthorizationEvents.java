@@ -40,11 +40,13 @@ public record AuthorizationEvents(
     if (!usesManualCapture(event.fact().payment())) {
       return false;
     }
-    if (event instanceof PaymentEvent.AuthorizationEnded ended) {
-      authorizations.end(ended.fact(), ended.isCancelled(), arrival);
-    } else {
-      recordHold(event.fact(), arrival);
-      linkEarlierCaptures(event.fact().payment());
+    switch (event) {
+      case PaymentEvent.Authorized(AuthorizationFact fact) -> {
+        recordHold(fact, arrival);
+        linkEarlierCaptures(fact.payment());
+      }
+      case PaymentEvent.AuthorizationEnded(AuthorizationFact fact, boolean isCancelled) ->
+          authorizations.end(fact, isCancelled, arrival);
     }
     return true;
   }
@@ -101,13 +103,20 @@ public record AuthorizationEvents(
    * refund. Call it after the event was offered to its order. Other events cost no query.
    */
   void recordUntrackedEnd(PaymentEvent event, String body) {
-    if (event instanceof PaymentEvent.AuthorizationEnded ended) {
-      endUntracked(
-          ended.fact().payment(),
-          ended.isCancelled() ? AuthorizationStatus.RELEASED : AuthorizationStatus.LAPSED);
-    } else if (event instanceof PaymentEvent.Settled settled
-        && body.contains(PaymentEventReader.MADE_AT)) {
-      endUntracked(settled.fact(), AuthorizationStatus.CAPTURED);
+    switch (event) {
+      case PaymentEvent.AuthorizationEnded(AuthorizationFact fact, boolean isCancelled) ->
+          endUntracked(
+              fact.payment(),
+              isCancelled ? AuthorizationStatus.RELEASED : AuthorizationStatus.LAPSED);
+      case PaymentEvent.Settled(PaymentFact fact) when body.contains(PaymentEventReader.MADE_AT) ->
+          endUntracked(fact, AuthorizationStatus.CAPTURED);
+      case PaymentEvent.Settled _,
+          PaymentEvent.Authorized _,
+          PaymentEvent.Processing _,
+          PaymentEvent.Incomplete _,
+          PaymentEvent.Ended _,
+          PaymentEvent.GivenBack _,
+          PaymentEvent.Unknown _ -> {}
     }
   }
 

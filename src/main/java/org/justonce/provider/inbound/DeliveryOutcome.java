@@ -53,11 +53,13 @@ record DeliveryOutcome(Kind kind, Optional<String> reason, String detail) {
       new DeliveryOutcome(Kind.UNAPPLIED, Optional.of("unreadable-data"));
 
   static DeliveryOutcome of(PaymentResult result) {
-    return result.map(
-        applied -> new DeliveryOutcome(Kind.APPLIED, Optional.empty()),
-        paid ->
-            new DeliveryOutcome(Kind.ALREADY_PAID, paid.difference().map(DeliveryOutcome::code)),
-        refused -> new DeliveryOutcome(Kind.UNAPPLIED, Optional.of(code(refused.refusal()))));
+    return switch (result) {
+      case PaymentResult.Applied _ -> new DeliveryOutcome(Kind.APPLIED, Optional.empty());
+      case PaymentResult.AlreadyPaid paid ->
+          new DeliveryOutcome(Kind.ALREADY_PAID, paid.difference().map(DeliveryOutcome::code));
+      case PaymentResult.Refused refused ->
+          new DeliveryOutcome(Kind.UNAPPLIED, Optional.of(code(refused.refusal())));
+    };
   }
 
   private static String code(Refusal refusal) {

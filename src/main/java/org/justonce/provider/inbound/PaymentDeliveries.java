@@ -112,20 +112,26 @@ public class PaymentDeliveries {
     // The message's own id may be unusable, or in use for another body.
     Delivery delivery = new Delivery("discarded-payments", Sha256.hex(messageId + text), text);
     Arrival arrival = arrival(delivery, Door.QUEUE);
-    if (event instanceof PaymentEvent.Settled settled) {
-      unappliedPayments.recordDiscarded(settled.fact(), arrival);
-      return Optional.of(settled.fact());
-    }
-    if (event instanceof PaymentEvent.GivenBack reversal) {
-      PaymentReversalFact fact = reversal.fact();
-      eventStore.record(
-          fact.payment().provider(), delivery, Reason.DISCARDED, fact.change().type());
-      return Optional.of(fact.payment());
-    }
-    if (event instanceof PaymentEvent.Incomplete) {
-      inbox.once(delivery, () -> apply(QUEUE_SOURCE, event, delivery, arrival));
-    }
-    return Optional.empty();
+    return switch (event) {
+      case PaymentEvent.Settled(PaymentFact fact) -> {
+        unappliedPayments.recordDiscarded(fact, arrival);
+        yield Optional.of(fact);
+      }
+      case PaymentEvent.GivenBack(PaymentReversalFact fact) -> {
+        eventStore.record(
+            fact.payment().provider(), delivery, Reason.DISCARDED, fact.change().type());
+        yield Optional.of(fact.payment());
+      }
+      case PaymentEvent.Incomplete _ -> {
+        inbox.once(delivery, () -> apply(QUEUE_SOURCE, event, delivery, arrival));
+        yield Optional.empty();
+      }
+      case PaymentEvent.OfHold _,
+          PaymentEvent.Processing _,
+          PaymentEvent.Ended _,
+          PaymentEvent.Unknown _ ->
+          Optional.empty();
+    };
   }
 
   /**
@@ -234,44 +240,40 @@ public class PaymentDeliveries {
   private DeliveryOutcome apply(
       String provider, PaymentEvent event, Delivery delivery, Arrival arrival) {
     Door channel = arrival.door();
-    if (event instanceof PaymentEvent.Settled settled) {
-      authorizationEvents.linkCapture(
-          event,
-          delivery.body(),
-          () -> sharedAccounts.hasOurInstallationId(provider, delivery.body()));
-      DeliveryOutcome outcome =
-          settle(
-              settled.fact(), isOfOtherApplication(provider, delivery, channel), delivery, arrival);
-      authorizationEvents.recordUntrackedEnd(event, delivery.body());
-      return outcome;
-    }
-    if (event instanceof PaymentEvent.OfHold hold) {
-      return applyHold(hold, delivery, arrival.withoutEvent());
-    }
-    if (event instanceof PaymentEvent.Incomplete incomplete) {
-      orders.recordUnreadable(incomplete.provider(), incomplete.claimedOrderId(), arrival);
-      return DeliveryOutcome.UNREADABLE_DATA.withDetail(incomplete.reason());
-    }
-    if (event instanceof PaymentEvent.Ended ended) {
-      return endAttempt(ended, delivery, arrival);
-    }
-    if (event instanceof PaymentEvent.Processing processing) {
-      return checkouts.recordProcessing(processing, arrival.withoutEvent())
-          ? DeliveryOutcome.NOTED
-          : recordUnmatchedEvent(processing.provider(), "payment.processing", delivery, channel);
-    }
-    if (event instanceof PaymentEvent.GivenBack reversal) {
-      return applyReversal(reversal.fact(), delivery, arrival.withoutEvent());
-    }
-    PaymentEvent.Unknown unknown = (PaymentEvent.Unknown) event;
-    eventStore.record(
-        provider,
-        delivery,
-        unknown.type().equals(PaymentEventReader.OF_OTHER_ACCOUNT)
-            ? Reason.OTHER_ACCOUNT
-            : Reason.UNKNOWN_TYPE,
-        unknown.type());
-    return DeliveryOutcome.IGNORED.withDetail(unknown.fault());
+    return switch (event) {
+      case PaymentEvent.Settled(PaymentFact fact) -> {
+        authorizationEvents.linkCapture(
+            event,
+            delivery.body(),
+            () -> sharedAccounts.hasOurInstallationId(provider, delivery.body()));
+        DeliveryOutcome outcome =
+            settle(fact, isOfOtherApplication(provider, delivery, channel), delivery, arrival);
+        authorizationEvents.recordUntrackedEnd(event, delivery.body());
+        yield outcome;
+      }
+      case PaymentEvent.OfHold hold -> applyHold(hold, delivery, arrival.withoutEvent());
+      case PaymentEvent.Incomplete incomplete -> {
+        orders.recordUnreadable(incomplete.provider(), incomplete.claimedOrderId(), arrival);
+        yield DeliveryOutcome.UNREADABLE_DATA.withDetail(incomplete.reason());
+      }
+      case PaymentEvent.Ended ended -> endAttempt(ended, delivery, arrival);
+      case PaymentEvent.Processing processing ->
+          checkouts.recordProcessing(processing, arrival.withoutEvent())
+              ? DeliveryOutcome.NOTED
+              : recordUnmatchedEvent(
+                  processing.provider(), "payment.processing", delivery, channel);
+      case PaymentEvent.GivenBack(PaymentReversalFact fact) ->
+          applyReversal(fact, delivery, arrival.withoutEvent());
+      case PaymentEvent.Unknown(String type, String fault) -> {
+        boolean isOfOtherAccount = type.equals(PaymentEventReader.OF_OTHER_ACCOUNT);
+        eventStore.record(
+            provider,
+            delivery,
+            isOfOtherAccount ? Reason.OTHER_ACCOUNT : Reason.UNKNOWN_TYPE,
+            type);
+        yield DeliveryOutcome.IGNORED.withDetail(fault);
+      }
+    };
   }
 
   private DeliveryOutcome settle(

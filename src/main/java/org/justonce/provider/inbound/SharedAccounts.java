@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.justonce.accounting.journal.Journal;
 import org.justonce.order.UnappliedPayments;
 import org.justonce.payment.Arrival;
+import org.justonce.payment.PaymentFact;
 import org.justonce.payment.hold.AuthorizationStore;
 import org.justonce.payment.reversal.PaymentReversalFact;
 import org.justonce.payment.reversal.PaymentReversalStore;
@@ -57,40 +58,58 @@ public record SharedAccounts(
     if (candidates.size() < 2 || !candidates.contains(provider)) {
       return Optional.of(event);
     }
-    if (event instanceof PaymentEvent.GivenBack reversal) {
-      return Optional.of(new PaymentEvent.GivenBack(assignToOwner(reversal.fact(), candidates)));
-    }
-    Optional<String> openingProvider =
-        PaymentEventReader.installation(body)
-            .flatMap(
-                installationId ->
-                    candidates.stream()
-                        .filter(name -> accounts.installationId(name).equals(installationId))
-                        .findFirst());
-    if (!openingProvider.orElse(provider).equals(provider)) {
+    // A refund or dispute is booked whichever provider reports it.
+    Optional<String> opener =
+        event instanceof PaymentEvent.GivenBack
+            ? Optional.empty()
+            : openingProvider(body, candidates);
+    if (!opener.orElse(provider).equals(provider)) {
       return Optional.empty();
     }
-    if (event instanceof PaymentEvent.OfHold hold && openingProvider.isPresent()) {
-      lockOwnership(candidates);
-      moveReversals(hold.fact().payment().providerRef(), provider, candidates);
-    }
-    if (event instanceof PaymentEvent.Settled settled) {
-      String paymentRef = settled.fact().providerRef();
-      if (openingProvider.isEmpty()) {
-        lockOwnership(candidates);
-      }
-      String owner =
-          bookedProvider(paymentRef, candidates)
-              .filter(
-                  other ->
-                      other.equals(provider)
-                          || !unappliedPayments.tryDismissForOtherProvider(
-                              settled.fact().at(other), provider))
-              .orElse(provider);
-      moveReversals(paymentRef, owner, candidates);
-      return Optional.of(new PaymentEvent.Settled(settled.fact().at(owner)));
-    }
-    return Optional.of(event);
+    return Optional.of(
+        switch (event) {
+          case PaymentEvent.GivenBack(PaymentReversalFact fact) ->
+              new PaymentEvent.GivenBack(assignToOwner(fact, candidates));
+          case PaymentEvent.Settled(PaymentFact fact) -> {
+            if (opener.isEmpty()) {
+              lockOwnership(candidates);
+            }
+            yield new PaymentEvent.Settled(assignToOwner(fact, provider, candidates));
+          }
+          case PaymentEvent.OfHold hold -> {
+            if (opener.isPresent()) {
+              lockOwnership(candidates);
+              moveReversals(hold.fact().payment().providerRef(), provider, candidates);
+            }
+            yield hold;
+          }
+          case PaymentEvent.Processing _,
+              PaymentEvent.Incomplete _,
+              PaymentEvent.Ended _,
+              PaymentEvent.Unknown _ ->
+              event;
+        });
+  }
+
+  private Optional<String> openingProvider(String body, List<String> candidates) {
+    return PaymentEventReader.installation(body)
+        .flatMap(
+            installationId ->
+                candidates.stream()
+                    .filter(name -> accounts.installationId(name).equals(installationId))
+                    .findFirst());
+  }
+
+  private PaymentFact assignToOwner(PaymentFact fact, String provider, List<String> candidates) {
+    String owner =
+        bookedProvider(fact.providerRef(), candidates)
+            .filter(
+                other ->
+                    other.equals(provider)
+                        || !unappliedPayments.tryDismissForOtherProvider(fact.at(other), provider))
+            .orElse(provider);
+    moveReversals(fact.providerRef(), owner, candidates);
+    return fact.at(owner);
   }
 
   private PaymentReversalFact assignToOwner(PaymentReversalFact fact, List<String> candidates) {

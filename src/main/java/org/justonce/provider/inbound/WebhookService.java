@@ -65,17 +65,19 @@ class WebhookService {
    *     message-id-reused}; 503 {@code busy} when too many are under way. Nothing has taken effect.
    */
   DeliveryOutcome receive(String provider, Function<String, List<String>> headers, byte[] body) {
-    WebhookResult read = providers.callback(provider, headers, body);
-    if (read instanceof WebhookResult.Ignored) {
-      return DeliveryOutcome.REDUNDANT;
-    }
-    if (!(read instanceof WebhookResult.Verified callback)) {
-      ProviderEventStore.Reason reason = ((WebhookResult.Rejected) read).reason();
-      if (reason != null) {
-        refused.add(provider, reason);
+    return switch (providers.callback(provider, headers, body)) {
+      case WebhookResult.Verified callback -> receiveVerified(provider, callback);
+      case WebhookResult.Ignored _ -> DeliveryOutcome.REDUNDANT;
+      case WebhookResult.Rejected(ProviderEventStore.Reason reason) -> {
+        if (reason != null) {
+          refused.add(provider, reason);
+        }
+        throw WebhookProblem.notSigned();
       }
-      throw WebhookProblem.notSigned();
-    }
+    };
+  }
+
+  private DeliveryOutcome receiveVerified(String provider, WebhookResult.Verified callback) {
     Delivery delivery = callback.toDelivery(provider);
     CallContext.current().message(delivery.messageId());
     if (!callback.isValidUtf8()) {

@@ -209,34 +209,51 @@ record HoldProcessor(
   }
 
   private ProviderOutcome<?> capture(PaymentProvider provider, AuthorizationSnapshot hold) {
-    ProviderOutcome<Optional<WebhookResult.Verified>> response = provider.capture(hold);
-    if (response instanceof ProviderOutcome.Done<Optional<WebhookResult.Verified>> done) {
-      done.result()
-          .ifPresent(event -> eventReceiver.receivePolledEvent(provider.name(), event, false));
-      return done.result().isEmpty()
-          ? awaitPendingCapture(provider, hold)
-          : scheduleLookup(hold, provider.pollInterval());
-    }
-    if (hasCause(Cause.RATE_LIMITED, response)) {
-      return response;
-    }
+    return switch (provider.capture(hold)) {
+      case ProviderOutcome.Done(Optional<WebhookResult.Verified> event) -> {
+        event.ifPresent(
+            capture -> eventReceiver.receivePolledEvent(provider.name(), capture, false));
+        yield event.isEmpty()
+            ? awaitPendingCapture(provider, hold)
+            : scheduleLookup(hold, provider.pollInterval());
+      }
+      case ProviderOutcome.NotDone<?> rejected ->
+          failUnlessCaptured(provider, hold, rejected.reason());
+      case ProviderOutcome.Unknown<?> unknown when unknown.cause() == Cause.RATE_LIMITED -> unknown;
+      case ProviderOutcome.Unknown<?> unknown -> checkUnknownCapture(provider, hold, unknown);
+    };
+  }
+
+  private ProviderOutcome<?> failUnlessCaptured(
+      PaymentProvider provider, AuthorizationSnapshot hold, String reason) {
     ProviderOutcome<ProviderLookups.PaymentLookup> recheck = lookUpAndBook(provider, hold);
-    if (hasState(PaymentState.PAID, recheck)
-        || hasState(PaymentState.ENDED, recheck)
-        || hasState(PaymentState.PROCESSING, recheck)) {
+    if (isPastCapture(recheck)) {
       return scheduleLookup(hold, provider.pollInterval());
     }
-    if (response instanceof ProviderOutcome.NotDone<?> rejected) {
-      if (recheck instanceof ProviderOutcome.Unknown) {
-        return recheck;
-      }
-      captures.failCapture(hold, rejected.reason());
-      return ProviderOutcome.success();
+    if (recheck instanceof ProviderOutcome.Unknown) {
+      return recheck;
     }
-    if (hasCause(Cause.REPLAYED_FAILURE, response) && hasState(PaymentState.AUTHORIZED, recheck)) {
+    captures.failCapture(hold, reason);
+    return ProviderOutcome.success();
+  }
+
+  private ProviderOutcome<?> checkUnknownCapture(
+      PaymentProvider provider, AuthorizationSnapshot hold, ProviderOutcome.Unknown<?> response) {
+    ProviderOutcome<ProviderLookups.PaymentLookup> recheck = lookUpAndBook(provider, hold);
+    if (isPastCapture(recheck)) {
+      return scheduleLookup(hold, provider.pollInterval());
+    }
+    if (response.cause() == Cause.REPLAYED_FAILURE && hasState(PaymentState.AUTHORIZED, recheck)) {
       captures.rotateIdempotencyKey(hold);
     }
     return response;
+  }
+
+  /** Whether the hold is captured, is being captured, or has ended. */
+  private static boolean isPastCapture(ProviderOutcome<ProviderLookups.PaymentLookup> lookup) {
+    return hasState(PaymentState.PAID, lookup)
+        || hasState(PaymentState.ENDED, lookup)
+        || hasState(PaymentState.PROCESSING, lookup);
   }
 
   /** Releases a hold, then looks it up if possible, since it may have been captured just before. */

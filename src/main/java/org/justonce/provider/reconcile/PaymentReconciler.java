@@ -107,14 +107,18 @@ record PaymentReconciler(PaymentDeliveries eventReceiver, CheckoutSessionStore c
   /** Books all refunds that a payment has at its provider, and returns them. */
   ProviderOutcome<List<PaymentReversalFact>> reconcileRefunds(
       PaymentProvider provider, String providerRef) {
-    ProviderOutcome<List<WebhookResult.Verified>> listing = provider.refunds(providerRef);
-    if (listing instanceof ProviderOutcome.NotDone<?> rejected) {
-      return new ProviderOutcome.NotDone<>(rejected.reason(), rejected.detail());
-    }
-    if (listing instanceof ProviderOutcome.Unknown<?> unknown) {
-      return new ProviderOutcome.Unknown<>(unknown.cause(), unknown.detail());
-    }
-    List<WebhookResult.Verified> events = listing.resultIfDone().orElseThrow();
+    return switch (provider.refunds(providerRef)) {
+      case ProviderOutcome.Done(List<WebhookResult.Verified> events) ->
+          bookRefunds(provider, events);
+      case ProviderOutcome.NotDone<?> rejected ->
+          new ProviderOutcome.NotDone<>(rejected.reason(), rejected.detail());
+      case ProviderOutcome.Unknown<?> unknown ->
+          new ProviderOutcome.Unknown<>(unknown.cause(), unknown.detail());
+    };
+  }
+
+  private ProviderOutcome<List<PaymentReversalFact>> bookRefunds(
+      PaymentProvider provider, List<WebhookResult.Verified> events) {
     List<PaymentReversalFact> refunds = new ArrayList<>();
     for (WebhookResult.Verified event : events) {
       eventReceiver.receivePolledEvent(provider.name(), event, false);

@@ -129,15 +129,20 @@ record Reconciliation(
     boolean isPoll = item.kind() == WorkItem.Kind.EVENTS;
     // canBeAsked() means that lookups are supported; showsEvents(), that events can be polled.
     boolean indicatesHealth = provider.canBeAsked() && isPoll == provider.showsEvents();
-    if (outcome instanceof ProviderOutcome.Unknown<?> unknown) {
-      boolean isRateLimited = unknown.cause() == Cause.RATE_LIMITED;
-      if (isRateLimited || isPoll || (indicatesHealth && unknown.cause() != Cause.ITEM_FAILURE)) {
-        accounts.recordFailure(provider.name(), unknown.detail(), isRateLimited);
+    switch (outcome) {
+      case ProviderOutcome.Done<?> _ -> {
+        if (indicatesHealth
+            || ((isPoll || !provider.canBeAsked()) && !items.hasFailures(item.lane()))) {
+          accounts.clearFailure(provider.name());
+        }
       }
-    } else if (outcome.resultIfDone().isPresent()
-        && (indicatesHealth
-            || ((isPoll || !provider.canBeAsked()) && !items.hasFailures(item.lane())))) {
-      accounts.clearFailure(provider.name());
+      case ProviderOutcome.NotDone<?> _ -> {}
+      case ProviderOutcome.Unknown<?>(Cause cause, String detail) -> {
+        boolean isRateLimited = cause == Cause.RATE_LIMITED;
+        if (isRateLimited || isPoll || (indicatesHealth && cause != Cause.ITEM_FAILURE)) {
+          accounts.recordFailure(provider.name(), detail, isRateLimited);
+        }
+      }
     }
   }
 
@@ -147,23 +152,27 @@ record Reconciliation(
     String cursor = accounts.findOrCreate(provider.name()).eventCursor();
     boolean hasMore = provider.listsEvents();
     for (int i = 0; i < MAX_EVENT_BATCHES && hasMore; i++) {
-      ProviderOutcome<ProviderLookups.Events> batch = provider.events(cursor, until);
-      if (batch instanceof ProviderOutcome.Done<ProviderLookups.Events> done) {
-        done.result()
-            .events()
-            .forEach(event -> eventReceiver.receivePolledEvent(provider.name(), event, true));
-        cursor = done.result().cursor();
-        accounts.advanceCursor(provider.name(), cursor);
-        hasMore = done.result().hasMore();
-      } else if (batch instanceof ProviderOutcome.NotDone<?> rejected) {
-        if (provider.showsEvents()) {
-          return new ProviderOutcome.Unknown<>(
-              Cause.FAILURE, "does not list its events: " + rejected.detail());
+      switch (provider.events(cursor, until)) {
+        case ProviderOutcome.Done(ProviderLookups.Events batch) -> {
+          batch
+              .events()
+              .forEach(event -> eventReceiver.receivePolledEvent(provider.name(), event, true));
+          cursor = batch.cursor();
+          accounts.advanceCursor(provider.name(), cursor);
+          hasMore = batch.hasMore();
         }
-        // The API key may not read events, so checkout sessions and refunds are looked up instead.
-        hasMore = false;
-      } else {
-        return batch;
+        case ProviderOutcome.NotDone<?> rejected -> {
+          if (provider.showsEvents()) {
+            return new ProviderOutcome.Unknown<>(
+                Cause.FAILURE, "does not list its events: " + rejected.detail());
+          }
+          // The API key may not read events, so checkout sessions and refunds are looked up
+          // instead.
+          hasMore = false;
+        }
+        case ProviderOutcome.Unknown<?> unknown -> {
+          return unknown;
+        }
       }
     }
     if (!hasMore) {

@@ -94,15 +94,15 @@ record RefundSender(
       return ProviderOutcome.success();
     }
     ProviderOutcome<ProviderRefund> outcome = provider.refund(refund);
-    outcome
-        .resultIfDone()
-        .ifPresent(
-            result ->
-                refundOutcomes.recordResponse(
-                    refund, result.id(), result.status(), result.failureCode()));
-    return outcome instanceof ProviderOutcome.NotDone<?> rejected
-        ? failUnlessRefunded(provider, refund, rejected.reason())
-        : outcome;
+    return switch (outcome) {
+      case ProviderOutcome.Done(ProviderRefund result) -> {
+        refundOutcomes.recordResponse(refund, result.id(), result.status(), result.failureCode());
+        yield outcome;
+      }
+      case ProviderOutcome.NotDone<?> rejected ->
+          failUnlessRefunded(provider, refund, rejected.reason());
+      case ProviderOutcome.Unknown<?> _ -> outcome;
+    };
   }
 
   /**

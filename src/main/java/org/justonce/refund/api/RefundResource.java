@@ -93,13 +93,13 @@ public class RefundResource {
    */
   public static Response toResponse(
       RefundResult result, Response.Status success, Function<RefundView, JsonObject> toJson) {
-    if (result instanceof RefundResult.Accepted accepted) {
-      return Response.status(success).entity(combinedJson(accepted.parts(), toJson)).build();
-    }
-    if (result instanceof RefundResult.Repeated repeated) {
-      return Response.ok(combinedJson(repeated.parts(), toJson)).build();
-    }
-    return Refusals.toResponse(((RefundResult.Refused) result).refusal());
+    return switch (result) {
+      case RefundResult.Accepted(List<Refund> parts) ->
+          Response.status(success).entity(combinedJson(parts, toJson)).build();
+      case RefundResult.Repeated(List<Refund> parts) ->
+          Response.ok(combinedJson(parts, toJson)).build();
+      case RefundResult.Refused refused -> Refusals.toResponse(refused.refusal());
+    };
   }
 
   /** Renders a refund. If it spans several payments, adds its parts, total and overall status. */

@@ -117,10 +117,11 @@ final class Claims {
   private boolean isApplied(PaymentResult result) {
     state.log(
         "  "
-            + result.map(
-                applied -> "applied",
-                repeat -> "already paid",
-                rejected -> "rejected: " + rejected.refusal().detail()));
+            + switch (result) {
+              case PaymentResult.Applied _ -> "applied";
+              case PaymentResult.AlreadyPaid _ -> "already paid";
+              case PaymentResult.Refused rejected -> "rejected: " + rejected.refusal().detail();
+            });
     return result instanceof PaymentResult.Applied;
   }
 
