@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.domain.JavaConstructor;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchCondition;
@@ -17,12 +16,8 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
-import jakarta.inject.Inject;
 import java.io.File;
 import java.io.IOException;
-import java.lang.reflect.Constructor;
-import java.lang.reflect.Parameter;
-import java.lang.reflect.ParameterizedType;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -482,30 +477,6 @@ class ArchitectureTest {
         .check(main);
     assertThat(main.get(ROOT + "platform.Log").getDirectDependenciesFromSelf())
         .anyMatch(d -> d.getTargetClass().getPackageName().equals("java.util.logging"));
-  }
-
-  /**
-   * JDK 21 and later compile the parameters of a compact constructor as implicit. Java 17 sees no
-   * type arguments on those, so a WAR from such a JDK would not deploy there.
-   */
-  @Test
-  void noCompactConstructorInjectsAGenericType() {
-    List<Constructor<?>> injected =
-        main.stream()
-            .filter(JavaClass::isRecord)
-            .flatMap(type -> type.getConstructors().stream())
-            .filter(constructor -> constructor.isAnnotatedWith(Inject.class))
-            .<Constructor<?>>map(JavaConstructor::reflect)
-            .toList();
-    assertThat(injected)
-        .isNotEmpty()
-        .filteredOn(
-            constructor -> Stream.of(constructor.getParameters()).anyMatch(Parameter::isImplicit))
-        .filteredOn(
-            constructor ->
-                Stream.of(constructor.getGenericParameterTypes())
-                    .anyMatch(ParameterizedType.class::isInstance))
-        .isEmpty();
   }
 
   /** It is loaded on servers that have no Artemis. */

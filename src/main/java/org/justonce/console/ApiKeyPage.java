@@ -98,13 +98,16 @@ public class ApiKeyPage extends DetailPage {
   }
 
   private String rotate(RotateApiKey command) {
-    KeyChange change = changes.rotate(id, command);
-    if (change instanceof KeyChange.Rotated rotated) {
-      made.keep(rotated.key().id(), rotated.text());
-      return rotated.key().id();
-    }
-    ConsolePage.showErrorHere(((KeyChange.Refused) change).problem());
-    return null;
+    return switch (changes.rotate(id, command)) {
+      case KeyChange.Rotated rotated -> {
+        made.keep(rotated.key().id(), rotated.text());
+        yield rotated.key().id();
+      }
+      case KeyChange.Refused refused -> {
+        ConsolePage.showErrorHere(refused.problem());
+        yield null;
+      }
+    };
   }
 
   private String afterRotation(FormDeeds.Done done) {
@@ -119,15 +122,16 @@ public class ApiKeyPage extends DetailPage {
     if (!ConsolePage.validateReason(getReason())) {
       return null;
     }
-    KeyChange change = changes.revoke(id, getReason(), ConsolePage.operatorName());
-    if (change instanceof KeyChange.Refused refused) {
-      return ConsolePage.showErrorHere(refused.problem());
-    }
-    ConsolePage.showSuccess(
-        ((KeyChange.Revoked) change).before()
-            ? "The key was already disabled. Nothing was changed."
-            : "The key is revoked. This node rejects it now, the others within 5 seconds.");
-    return "/admin/api-key.xhtml?faces-redirect=true&includeViewParams=true";
+    return switch (changes.revoke(id, getReason(), ConsolePage.operatorName())) {
+      case KeyChange.Revoked revoked -> {
+        ConsolePage.showSuccess(
+            revoked.before()
+                ? "The key was already disabled. Nothing was changed."
+                : "The key is revoked. This node rejects it now, the others within 5 seconds.");
+        yield "/admin/api-key.xhtml?faces-redirect=true&includeViewParams=true";
+      }
+      case KeyChange.Refused refused -> ConsolePage.showErrorHere(refused.problem());
+    };
   }
 
   /** The name of the form that replaces the key. */

@@ -91,9 +91,13 @@ public class CorrectionForms {
 
   private static String showResult(CorrectionResult result, String pageName) {
     ConsolePage.showSuccess(
-        ((CorrectionResult.Corrected) result).isRepeat()
-            ? "This correction was already made. Nothing was changed."
-            : "The correction is booked.");
+        switch (result) {
+          case CorrectionResult.Corrected(boolean isRepeat) ->
+              isRepeat
+                  ? "This correction was already made. Nothing was changed."
+                  : "The correction is booked.";
+          case CorrectionResult.Refused refused -> throw MoneyForms.rejection(refused);
+        });
     return ConsolePage.redirectTo(PageUrls.of(pageName, "id", FormFields.submitted("id")));
   }
 }

@@ -13,9 +13,11 @@ import org.justonce.admin.approval.Confirmation;
 import org.justonce.admin.approval.DualControl;
 import org.justonce.admin.approval.PlanPreview;
 import org.justonce.admin.approval.ResultOrApproval;
+import org.justonce.admin.approval.Unconfirmed;
 import org.justonce.application.Refusal;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.FormFields;
+import org.justonce.correction.ResolutionResult;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
 
@@ -39,7 +41,8 @@ public class MoneyForms {
    * Submits a command, and shows its plan, its rejection or its approval request.
    *
    * @param labels maps the command's field names to the form's labels
-   * @param showResult is called only if the command has taken effect, now or before
+   * @param showResult is not called for a {@link Refusal.Result}; a rejection that it throws is
+   *     shown
    */
   <T> String submit(
       Map<String, String> labels,
@@ -65,21 +68,38 @@ public class MoneyForms {
 
   /** Shows the outcome of a command, and throws its rejection as a {@link ProblemException}. */
   <T> String show(ResultOrApproval<T> outcome, Function<T, String> showResult) {
-    Object ending =
-        outcome.unconfirmed().isPresent()
-            ? outcome.unconfirmed().get()
-            : outcome.result().orElse(null);
-    if (ending instanceof Refusal.Result rejected) {
-      throw new ProblemException(rejected.refusal().problem(), rejected.refusal().detail());
+    if (outcome.unconfirmed().isPresent()) {
+      return switch (outcome.unconfirmed().get()) {
+        case PlanPreview plan -> showPlan(plan);
+        case Unconfirmed.Rejected rejected -> throw rejection(rejected);
+      };
     }
-    if (ending instanceof PlanPreview plan) {
-      UIComponent button = UIComponent.getCurrentComponent(FacesContext.getCurrentInstance());
-      buttonLabel =
-          plan.needsApproval() ? "Request approval" : (String) ((UICommand) button).getValue();
-      preview = plan;
-      return null;
+    if (outcome.result().orElse(null) instanceof Refusal.Result rejected) {
+      throw rejection(rejected);
     }
     return outcome.map(showResult, ApprovalPage::redirectTo);
+  }
+
+  private String showPlan(PlanPreview plan) {
+    UIComponent button = UIComponent.getCurrentComponent(FacesContext.getCurrentInstance());
+    buttonLabel =
+        plan.needsApproval() ? "Request approval" : (String) ((UICommand) button).getValue();
+    preview = plan;
+    return null;
+  }
+
+  static ProblemException rejection(Refusal.Result rejected) {
+    return new ProblemException(rejected.refusal().problem(), rejected.refusal().detail());
+  }
+
+  /** Returns the resolved payment, or throws the rejection for {@link #submit} to show. */
+  static ResolutionResult.Resolved resolved(ResolutionResult result) {
+    return switch (result) {
+      case ResolutionResult.Resolved resolved -> resolved;
+      case ResolutionResult.Refused refused -> throw rejection(refused);
+      case ResolutionResult.Invalid invalid ->
+          throw new ProblemException(Problem.validation(invalid.errors()));
+    };
   }
 
   static String showRejection(ProblemException rejection, Map<String, String> labels) {

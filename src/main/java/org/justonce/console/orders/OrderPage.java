@@ -169,9 +169,12 @@ public class OrderPage extends DetailPage {
 
   private String showResult(PaymentResult result) {
     ConsolePage.showSuccess(
-        result instanceof PaymentResult.Applied applied
-            ? paymentMessage(applied.order().orElseThrow())
-            : "This payment had already paid the order. Nothing was changed.");
+        switch (result) {
+          case PaymentResult.Applied applied -> paymentMessage(applied.order().orElseThrow());
+          case PaymentResult.AlreadyPaid _ ->
+              "This payment had already paid the order. Nothing was changed.";
+          case PaymentResult.Refused refused -> throw MoneyForms.rejection(refused);
+        });
     return "/admin/order.xhtml?faces-redirect=true&id=" + id;
   }
 

@@ -18,6 +18,8 @@ import org.justonce.order.command.CapturePayment;
 import org.justonce.payment.Decision;
 import org.justonce.payment.hold.AuthorizationStatus;
 import org.justonce.payment.hold.AuthorizationView;
+import org.justonce.platform.Problem;
+import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredInstant;
 
 /** The order page's section for expiry, card authorization, capture and cancellation. */
@@ -110,7 +112,13 @@ public class OrderTerms {
         Map.of("amountMinor", "Amount"),
         commands -> command.apply(commands, decision),
         result -> {
-          ChangeResult.Changed changed = (ChangeResult.Changed) result;
+          ChangeResult.Changed changed =
+              switch (result) {
+                case ChangeResult.Changed done -> done;
+                case ChangeResult.Refused refused -> throw MoneyForms.rejection(refused);
+                case ChangeResult.Invalid invalid ->
+                    throw new ProblemException(Problem.validation(invalid.errors()));
+              };
           ConsolePage.showSuccess(
               changed.isRepeat() ? repeatMessage + " Nothing was changed." : successMessage);
           return ConsolePage.redirectTo(PageUrls.of("order", "id", changed.order().id()));

@@ -316,7 +316,7 @@ public class PaymentPage extends DetailPage {
     return moneyForms.submit(
         Map.of(),
         commands -> commands.resolve(id, command),
-        result -> showResult((ResolutionResult.Resolved) result, targetOrderId));
+        result -> showResult(MoneyForms.resolved(result), targetOrderId));
   }
 
   private String showResult(ResolutionResult.Resolved resolved, String targetOrderId) {

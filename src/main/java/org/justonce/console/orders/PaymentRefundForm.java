@@ -41,9 +41,11 @@ public class PaymentRefundForm {
 
   private String showResult(RefundResult result) {
     ConsolePage.showSuccess(
-        result instanceof RefundResult.Accepted
-            ? "Refund requested. Follow it under Refunds."
-            : "This refund was already requested. Nothing was changed.");
+        switch (result) {
+          case RefundResult.Accepted _ -> "Refund requested. Follow it under Refunds.";
+          case RefundResult.Repeated _ -> "This refund was already requested. Nothing was changed.";
+          case RefundResult.Refused refused -> throw MoneyForms.rejection(refused);
+        });
     return ConsolePage.redirectTo(PageUrls.of("payment", "id", paymentPage.getId()));
   }
 }

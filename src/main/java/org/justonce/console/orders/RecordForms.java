@@ -62,8 +62,7 @@ public class RecordForms {
                 fields.read(body -> MarkOrderPaid.read(body, null, ConsolePage.operatorName()))),
         result ->
             showResult(
-                (ResolutionResult.Resolved) result,
-                "The payment is recorded. Apply or split it now."));
+                MoneyForms.resolved(result), "The payment is recorded. Apply or split it now."));
   }
 
   /** Records a refund of the payment. Without any details, an unapplied payment is only marked. */
@@ -90,7 +89,7 @@ public class RecordForms {
                 fields.read(body -> ResolvePayment.read(body, ConsolePage.operatorName()))),
         result ->
             showResult(
-                (ResolutionResult.Resolved) result,
+                MoneyForms.resolved(result),
                 isApplied ? "The refund is recorded." : "The payment is resolved."));
   }
 

@@ -113,12 +113,16 @@ public class RefundForm extends ReasonForm {
 
   private String showResult(RefundResult result, RefundOrder command) {
     ConsolePage.showSuccess(
-        result instanceof RefundResult.Accepted
-            ? command.amountMinor() == 0
-                ? "The items are back in stock."
-                : "Refund of %s requested."
-                    .formatted(Amounts.format(command.amountMinor(), orderPage.currencyOfOrder()))
-            : "This refund was already requested. Nothing was changed.");
+        switch (result) {
+          case RefundResult.Accepted _ ->
+              command.amountMinor() == 0
+                  ? "The items are back in stock."
+                  : "Refund of %s requested."
+                      .formatted(
+                          Amounts.format(command.amountMinor(), orderPage.currencyOfOrder()));
+          case RefundResult.Repeated _ -> "This refund was already requested. Nothing was changed.";
+          case RefundResult.Refused refused -> throw MoneyForms.rejection(refused);
+        });
     return "/admin/order.xhtml?faces-redirect=true&id=" + orderPage.getOrder().id();
   }
 

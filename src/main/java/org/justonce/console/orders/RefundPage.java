@@ -111,9 +111,11 @@ public class RefundPage extends DetailPage {
 
   private String showResult(RefundResult result) {
     ConsolePage.showSuccess(
-        result instanceof RefundResult.Accepted
-            ? "The result of the refund is recorded."
-            : "This result was already recorded. Nothing was changed.");
+        switch (result) {
+          case RefundResult.Accepted _ -> "The result of the refund is recorded.";
+          case RefundResult.Repeated _ -> "This result was already recorded. Nothing was changed.";
+          case RefundResult.Refused refused -> throw MoneyForms.rejection(refused);
+        });
     return "/admin/refund.xhtml?faces-redirect=true&id=" + id;
   }
 

@@ -101,9 +101,13 @@ public class ProductPage extends ReasonForm {
   }
 
   private String showResult(ProductResult result, String successMessage) {
-    if (result instanceof ProductResult.Rejected rejection) {
-      return ConsolePage.showErrorHere(rejection.problem());
-    }
+    return switch (result) {
+      case ProductResult.Created _, ProductResult.Changed _ -> redirectWith(successMessage);
+      case ProductResult.Rejected rejection -> ConsolePage.showErrorHere(rejection.problem());
+    };
+  }
+
+  private String redirectWith(String successMessage) {
     ConsolePage.showSuccess(successMessage);
     return ConsolePage.redirectTo(urlOf(sku));
   }
@@ -119,16 +123,15 @@ public class ProductPage extends ReasonForm {
                   .with("reference", movementReference)
                   .with("reason", getReason())
                   .document());
-      MovementResult result = catalogue.moveStock(command, ConsolePage.operatorName());
-      if (result instanceof MovementResult.Rejected rejection) {
-        fillEditForm();
-        return ConsolePage.showErrorHere(rejection.problem());
-      }
-      ConsolePage.showSuccess(
-          result instanceof MovementResult.AlreadyMoved
-              ? "This movement was already recorded. Nothing was changed."
-              : "The stock is changed.");
-      return ConsolePage.redirectTo(urlOf(sku));
+      return switch (catalogue.moveStock(command, ConsolePage.operatorName())) {
+        case MovementResult.Moved _ -> redirectWith("The stock is changed.");
+        case MovementResult.AlreadyMoved _ ->
+            redirectWith("This movement was already recorded. Nothing was changed.");
+        case MovementResult.Rejected rejection -> {
+          fillEditForm();
+          yield ConsolePage.showErrorHere(rejection.problem());
+        }
+      };
     } catch (ProblemException e) {
       fillEditForm();
       return ConsolePage.showErrorHere(e, MOVEMENT_LABELS);

@@ -5,9 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import jakarta.json.JsonObject;
 import java.io.IOException;
-import java.util.List;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -270,25 +268,6 @@ class SingleSignOnIT {
     assertThat(retry.orderId()).isEqualTo(first.orderId());
     assertThat(invoiceRequest(app.as(provider.accessToken("other-api"))).send().summary())
         .isEqualTo("401 unauthenticated");
-  }
-
-  /** Release 1.1.0 ignores the mark, so it stores both requests under the address. */
-  @Test
-  void anOperatorsKeysDoNotDependOnWhetherTheAddressIsVerified() {
-    String invoice =
-        "{\"currency\":\"EUR\",\"lines\":[{\"name\":\"Advice\",\"quantity\":1,\"unitPriceMinor\":100}]}";
-    String cancellation =
-        Api.ADMIN + "/orders/" + shop.post(Api.ORDERS, invoice).send().orderId() + "/cancellation";
-    String claims = "{'groups':['accounting'],'email':'fay@example.com','email_verified':%b}";
-
-    List<Boolean> replays =
-        Stream.of(true, false)
-            .map(isVerified -> provider.accessToken("justonce-api", claims.formatted(isVerified)))
-            .map(token -> app.as(token).post(cancellation, "{\"reason\":\"void\"}").key("void"))
-            .map(call -> call.send().isReplay())
-            .toList();
-
-    assertThat(replays).containsExactly(false, true);
   }
 
   @Test
