@@ -22,7 +22,6 @@ import org.apache.hc.client5.http.SystemDefaultDnsResolver;
 import org.apache.hc.client5.http.classic.methods.HttpPost;
 import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManager;
-import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
 import org.apache.hc.client5.http.ssl.TlsSocketStrategy;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.HttpHost;
@@ -71,7 +70,7 @@ final class EndpointClient implements AutoCloseable {
         timeoutTimer,
         proxy,
         InetAddress::getAllByName,
-        DefaultClientTlsStrategy.createDefault());
+        OutboundClients.javaTrustStore());
   }
 
   EndpointClient(
@@ -95,12 +94,11 @@ final class EndpointClient implements AutoCloseable {
   private CloseableHttpClient client(
       DnsResolver dns, TlsSocketStrategy tls, OutboundProxy clientProxy) {
     PoolingHttpClientConnectionManager pool =
-        OutboundClients.pool(timeout.dividedBy(2), timeout.multipliedBy(2))
+        OutboundClients.pool(timeout.dividedBy(2), timeout.multipliedBy(2), tls)
             .setDnsResolver(dns)
-            .setTlsSocketStrategy(tls)
             .build();
     pools.add(pool);
-    return OutboundClients.builder(pool, clientProxy).setUserAgent("Justonce").build();
+    return OutboundClients.builder(pool, clientProxy).build();
   }
 
   private final class PermittedAddresses implements DnsResolver {

@@ -11,6 +11,7 @@ import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
 import org.apache.hc.client5.http.impl.classic.HttpClientBuilder;
 import org.apache.hc.client5.http.protocol.HttpClientContext;
 import org.apache.hc.core5.http.ClassicHttpResponse;
+import org.apache.hc.core5.http.HttpHeaders;
 import org.apache.hc.core5.http.HttpHost;
 import org.apache.hc.core5.http.io.entity.InputStreamEntity;
 import org.apache.hc.core5.io.CloseMode;
@@ -29,6 +30,9 @@ final class ServiceClient implements AutoCloseable {
   /** A stream may be idle for this much longer than the route's timeout. */
   private static final Duration EXTRA_IDLE_TIME = Duration.ofSeconds(30);
 
+  /** Marks a request without a User-Agent, since HttpClient cannot be told not to add its own. */
+  private static final String NO_USER_AGENT = "org.justonce.no-user-agent";
+
   private final Route route;
   private final int maxBufferedBytes;
   private final ScheduledExecutorService timeoutTimer;
@@ -44,11 +48,19 @@ final class ServiceClient implements AutoCloseable {
     this.timeoutTimer = timeoutTimer;
     HttpClientBuilder builder =
         OutboundClients.builder(
-                OutboundClients.pool(CONNECT_TIMEOUT, route.timeout().plus(EXTRA_IDLE_TIME))
+                OutboundClients.pool(
+                        CONNECT_TIMEOUT,
+                        route.timeout().plus(EXTRA_IDLE_TIME),
+                        OutboundClients.javaTrustStore())
                     .build(),
                 proxy)
             .setRequestExecutor(new TimedBody.Recorder())
-            .disableDefaultUserAgent();
+            .addRequestInterceptorLast(
+                (request, _, context) -> {
+                  if (context.getAttribute(NO_USER_AGENT) != null) {
+                    request.removeHeaders(HttpHeaders.USER_AGENT);
+                  }
+                });
     if (route.atMostOnce()) {
       // If the service closed a reused connection just as we sent, the effect would be unknown.
       builder.setConnectionReuseStrategy((request, response, context) -> false);
@@ -68,6 +80,9 @@ final class ServiceClient implements AutoCloseable {
     request.headers().forEach(header -> call.addHeader(header.name(), header.value()));
 
     HttpClientContext context = HttpClientContext.create();
+    if (!call.containsHeader(HttpHeaders.USER_AGENT)) {
+      context.setAttribute(NO_USER_AGENT, true);
+    }
     ScheduledFuture<?> deadline =
         timeoutTimer.schedule(call::cancel, route.timeout().toMillis(), TimeUnit.MILLISECONDS);
     try {

@@ -2,10 +2,10 @@ package org.justonce.outbound;
 
 import java.io.IOException;
 import java.net.ConnectException;
-import java.nio.charset.CodingErrorAction;
-import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
+import javax.net.ssl.SSLContext;
 import org.apache.hc.client5.http.classic.ExecChain;
 import org.apache.hc.client5.http.config.ConnectionConfig;
 import org.apache.hc.client5.http.config.RequestConfig;
@@ -18,11 +18,12 @@ import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
 import org.apache.hc.client5.http.impl.routing.DefaultRoutePlanner;
 import org.apache.hc.client5.http.io.HttpClientConnectionManager;
+import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
+import org.apache.hc.client5.http.ssl.TlsSocketStrategy;
 import org.apache.hc.core5.http.ClassicHttpRequest;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.HttpException;
 import org.apache.hc.core5.http.HttpHost;
-import org.apache.hc.core5.http.config.CharCodingConfig;
 import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.http.protocol.HttpContext;
 import org.apache.hc.core5.util.TimeValue;
@@ -30,7 +31,7 @@ import org.apache.hc.core5.util.Timeout;
 
 /**
  * Builds every HTTP client of the application. The clients do not retry, follow redirects, keep
- * cookies or decompress bodies.
+ * cookies, decompress bodies, or use the JVM's proxy.
  */
 public final class OutboundClients {
 
@@ -46,20 +47,30 @@ public final class OutboundClients {
 
   private OutboundClients() {}
 
+  /**
+   * Trusts only Java's trust store, and presents no certificate. HttpClient would otherwise use the
+   * JVM's default context, which an application server fills with its own key and certificates.
+   */
+  public static TlsSocketStrategy javaTrustStore() {
+    try {
+      SSLContext context = SSLContext.getInstance("TLS");
+      context.init(null, null, null);
+      return new DefaultClientTlsStrategy(context);
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("Java's trust store cannot be read", e);
+    }
+  }
+
   /** An unbounded connection pool, since callers limit their own concurrency. */
   public static PoolingHttpClientConnectionManagerBuilder pool(
-      Duration connectTimeout, Duration socketTimeout) {
+      Duration connectTimeout, Duration socketTimeout, TlsSocketStrategy tls) {
     return PoolingHttpClientConnectionManagerBuilder.create()
+        .setTlsSocketStrategy(tls)
         .setMaxConnPerRoute(Integer.MAX_VALUE)
         .setMaxConnTotal(Integer.MAX_VALUE)
         .setConnectionFactory(
             ManagedHttpClientConnectionFactory.builder()
-                // Map each header byte to one char, or some bytes become question marks.
-                .charCodingConfig(
-                    CharCodingConfig.custom()
-                        .setCharset(StandardCharsets.ISO_8859_1)
-                        .setUnmappableInputAction(CodingErrorAction.REPLACE)
-                        .build())
+                .requestWriterFactory(RequestHeadWriter::new)
                 .http1Config(
                     Http1Config.custom()
                         .setMaxHeaderCount(MAX_HEADER_COUNT)
@@ -81,6 +92,7 @@ public final class OutboundClients {
     proxy.credentials().ifPresent(login -> proxyCredentials.add(proxy.host().orElseThrow(), login));
     return HttpClients.custom()
         .setConnectionManager(pool)
+        .setUserAgent("Justonce")
         .setRoutePlanner(
             new DefaultRoutePlanner(null) {
               @Override

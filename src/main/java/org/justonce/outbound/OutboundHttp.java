@@ -75,12 +75,11 @@ public class OutboundHttp implements AutoCloseable {
     executor = Executors.newCachedThreadPool(threads);
     HttpClientBuilder builder =
         OutboundClients.builder(
-                OutboundClients.pool(SOCKET_TIMEOUT, SOCKET_TIMEOUT)
-                    .setDnsResolver(resolver)
-                    .setTlsSocketStrategy(DefaultClientTlsStrategy.createSystemDefault())
-                    .build(),
-                proxy)
-            .setUserAgent("Justonce");
+            OutboundClients.pool(
+                    SOCKET_TIMEOUT, SOCKET_TIMEOUT, DefaultClientTlsStrategy.createDefault())
+                .setDnsResolver(resolver)
+                .build(),
+            proxy);
     if (proxy.host().isEmpty()) {
       builder.setRoutePlanner(new SystemDefaultRoutePlanner(ProxySelector.getDefault()));
     }

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.it.rig.Receiver;
 import org.justonce.it.rig.TestCertificate;
+import org.justonce.outbound.JvmDefaults;
 import org.justonce.outbound.OutboundProxy;
 
 /** Tests the webhook HTTP client with a stub resolver and servers on loopback. */
@@ -225,6 +226,25 @@ class EndpointClientTest {
       assertThat(client.send(deliveryTo("https://localhost:" + secure.port())).isSuccessful())
           .isTrue();
       assertThat(secure.requests()).hasSize(1);
+    }
+  }
+
+  @Test
+  void theServersTlsContextAndTheJvmsProxyAreNotUsed(@TempDir Path folder) {
+    TestCertificate certificate = TestCertificate.create("receiver", folder);
+    try (JvmDefaults jvm = new JvmDefaults();
+        Receiver proxy = new Receiver();
+        Receiver secure = new Receiver(Optional.of(certificate.serving()))) {
+      jvm.trust(certificate);
+      jvm.useProxy(proxy);
+      try (EndpointClient client =
+          new EndpointClient(LOOPBACK_ONLY, LONG_TIMEOUT, timeoutTimer, OutboundProxy.none())) {
+        client.send(deliveryTo(receiver.url()));
+        assertThat(proxy.requests()).isEmpty();
+        assertThat(receiver.requests()).hasSize(1);
+        assertThat(client.send(deliveryTo("https://127.0.0.1:" + secure.port())).response())
+            .startsWith("TLS failed");
+      }
     }
   }
 }

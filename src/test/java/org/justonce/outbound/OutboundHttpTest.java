@@ -6,9 +6,11 @@ import static org.awaitility.Awaitility.await;
 
 import java.net.InetAddress;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeoutException;
@@ -16,9 +18,11 @@ import java.util.stream.Stream;
 import org.apache.hc.client5.http.SystemDefaultDnsResolver;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.justonce.it.rig.Receiver;
+import org.justonce.it.rig.TestCertificate;
 
-/** Tests that the timeout of an outbound HTTP call covers the DNS lookup. */
+/** Tests the timeout, the TLS context and the proxy of calls to providers. */
 class OutboundHttpTest {
   private final List<Thread> threads = new CopyOnWriteArrayList<>();
 
@@ -43,6 +47,35 @@ class OutboundHttpTest {
       await("no call is under way")
           .until(() -> threads.stream().noneMatch(OutboundHttpTest::isInACall));
       assertThat(provider.requests()).extracting(sent -> sent.body()).containsExactly("in time");
+    }
+  }
+
+  @Test
+  void aCertificateThatTheServerTrustsIsTrusted(@TempDir Path folder) throws Exception {
+    TestCertificate certificate = TestCertificate.create("provider", folder);
+    try (JvmDefaults jvm = new JvmDefaults();
+        Receiver provider = new Receiver(Optional.of(certificate.serving()))) {
+      jvm.trust(certificate);
+      URI uri = URI.create("https://127.0.0.1:" + provider.port());
+      try (OutboundHttp http = new OutboundHttp(OutboundProxy.none(), Thread::new)) {
+        http.send(new OutboundRequest("GET", uri, Map.of(), ""), Duration.ofSeconds(50), 100);
+      }
+      assertThat(provider.requests()).hasSize(1);
+    }
+  }
+
+  @Test
+  void theJvmsProxyIsUsedIfTheSettingsNameNone() throws Exception {
+    try (JvmDefaults jvm = new JvmDefaults();
+        Receiver provider = new Receiver();
+        Receiver proxy = new Receiver()) {
+      jvm.useProxy(proxy);
+      try (OutboundHttp http = new OutboundHttp(OutboundProxy.none(), Thread::new)) {
+        http.send(post(provider, "{}"), Duration.ofSeconds(50), 100);
+      }
+      assertThat(proxy.requests())
+          .extracting(Receiver.Request::path)
+          .containsExactly(provider.url());
     }
   }
 
