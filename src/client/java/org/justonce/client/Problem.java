@@ -3,6 +3,7 @@ package org.justonce.client;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.net.http.HttpHeaders;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -60,29 +61,33 @@ public record Problem(
    * @return empty unless it is a JSON object with {@code code} and {@code retryable}
    */
   public static Optional<Problem> parse(String json) {
-    Map<String, Object> fields = JsonFields.parse(json);
+    Map<?, ?> fields = JsonFields.parse(json);
     if (fields.get("code") instanceof String code
         && fields.get("retryable") instanceof Boolean retryable) {
-      List<FieldError> errors =
-          JsonFields.parseElements(fields.get("errors")).stream()
-              .filter(error -> error.get("field") instanceof String)
-              .map(
-                  error ->
-                      new FieldError(
-                          text(error, "field"), text(error, "code"), text(error, "detail")))
-              .toList();
       return Optional.of(
           new Problem(
               code,
               text(fields, "detail"),
               retryable,
               parseKeyAction(fields.get("keyAction")),
-              errors));
+              fieldErrors(fields.get("errors"))));
     }
     return Optional.empty();
   }
 
-  private static String text(Map<String, Object> fields, String name) {
+  private static List<FieldError> fieldErrors(Object value) {
+    List<FieldError> errors = new ArrayList<>();
+    if (value instanceof List<?> elements) {
+      for (Object element : elements) {
+        if (element instanceof Map<?, ?> error && error.get("field") instanceof String field) {
+          errors.add(new FieldError(field, text(error, "code"), text(error, "detail")));
+        }
+      }
+    }
+    return errors;
+  }
+
+  private static String text(Map<?, ?> fields, String name) {
     return fields.get(name) instanceof String text ? text : "";
   }
 

@@ -181,7 +181,7 @@ class JustonceClientTest {
   }
 
   @Test
-  void onlyTheFilterAndItsExceptionsNeedMoreThanTheJdk() {
+  void onlyTheFilterAndItsExceptionsNeedMoreThanTheJdkAndJackson() {
     assertThat(
             new ClassFileImporter()
                     .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
@@ -196,6 +196,6 @@ class JustonceClientTest {
         .allMatch(
             name ->
                 name.matches(
-                    "java\\..*|org\\.justonce\\.client\\.(?!JustonceFilter|.*Exception).*"));
+                    "(java|tools\\.jackson\\.core)\\..*|org\\.justonce\\.client\\.(?!JustonceFilter|.*Exception).*"));
   }
 }

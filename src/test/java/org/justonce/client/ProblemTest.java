@@ -72,6 +72,8 @@ class ProblemTest {
         "{\"code\":\"busy\",\"retryable\":\"true\"}",
         "{\"code\":\"\\x\",\"retryable\":true}",
         "{\"code\":\"\\u00zz\",\"retryable\":true}",
+        "{\"code\":\"busy\",\"retryable\":true,\"status\":nonsense}",
+        "{\"code\":\"busy\",\"retryable\":true} {}",
         "{\"code\":\"busy\",\"retryable\":true} more"
       })
   void otherTextIsNotParsedAsAProblem(String text) {
@@ -79,9 +81,9 @@ class ProblemTest {
   }
 
   @Test
-  void deepNestingDoesNotOverflowTheStack() {
+  void extremeNestingIsRejectedWithoutOverflowingTheStack() {
     String deep = "[".repeat(200_000) + "]".repeat(200_000);
     assertThat(Problem.parse("{\"a\":" + deep + ",\"code\":\"busy\",\"retryable\":true}"))
-        .contains(new Problem("busy", "", true, Optional.empty()));
+        .isEmpty();
   }
 }

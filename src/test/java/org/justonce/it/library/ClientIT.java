@@ -7,6 +7,7 @@ import static org.justonce.client.ScriptedServer.hangUp;
 import static org.justonce.client.ScriptedServer.overloaded;
 import static org.justonce.client.ScriptedServer.respond;
 
+import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -87,6 +88,7 @@ class ClientIT {
     ShrinkWrap.create(WebArchive.class, "shop.war")
         .addPackage(Checkout.class.getPackage())
         .addAsLibrary(library)
+        .addAsLibraries(LibraryPom.of("justonce-client").dependencies().toArray(File[]::new))
         .addAsResource(
             new StringAsset("justonce/mp-rest/url=" + justonce),
             "META-INF/microprofile-config.properties")
