@@ -1,17 +1,11 @@
 package org.justonce.endpoint;
 
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** A range of IP addresses, such as {@code 10.0.0.0/8}. */
 final class Network {
-
-  private static final String OCTET = "(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])";
-  private static final Pattern IPV4 = Pattern.compile("(" + OCTET + "\\.){3}" + OCTET);
-  private static final Pattern IPV6 = Pattern.compile("[0-9a-fA-F]*:[0-9a-fA-F:.]+");
 
   private final byte[] base;
   private final int prefixLength;
@@ -35,16 +29,17 @@ final class Network {
     throw new IllegalArgumentException("'" + text + "' is no IP address or range like 10.1.0.0/16");
   }
 
-  /** Parses an IPv4 or IPv6 address in standard notation, without a DNS lookup. */
+  /**
+   * Parses an IPv4 or IPv6 address without a DNS lookup. Rejects a zone, and IPv4 forms that
+   * programs read differently, such as {@code 127.1} and {@code 0177.0.0.1}.
+   */
   static Optional<InetAddress> parseLiteral(String text) {
     try {
-      if (IPV6.matcher(text).matches()) {
-        return Optional.of(InetAddress.getByName("[" + text + "]"));
-      }
-      return IPV4.matcher(text).matches()
-          ? Optional.of(InetAddress.getByName(text))
-          : Optional.empty();
-    } catch (UnknownHostException e) {
+      return Optional.of(InetAddress.ofLiteral(text))
+          .filter(
+              address ->
+                  text.contains(":") ? !text.contains("%") : address.getHostAddress().equals(text));
+    } catch (IllegalArgumentException _) {
       return Optional.empty();
     }
   }

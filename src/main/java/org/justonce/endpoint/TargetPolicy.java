@@ -115,7 +115,7 @@ final class TargetPolicy {
     Optional<InetAddress> address =
         host.equalsIgnoreCase("localhost")
             ? Optional.of(InetAddress.getLoopbackAddress())
-            : Network.parseLiteral(host.replaceAll("[\\[\\]]", ""));
+            : Network.parseLiteral(host);
     if (address.isEmpty() && NUMERIC_HOST.matcher(host).matches()) {
       return Optional.of("must have a host name, or an IP address in its usual form");
     }

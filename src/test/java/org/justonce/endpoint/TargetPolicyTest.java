@@ -133,6 +133,9 @@ class TargetPolicyTest {
         "https://0x7f000001/",
         "https://0177.0.0.1/",
         "https://127.1/",
+        "https://184549377/",
+        "https://011.0.0.1/",
+        "https://[2a00::1%251]/",
         "https://[fe80::1%25eth0]/"
       })
   void aMalformedOrForbiddenUrlIsRejected(String url) {
@@ -159,6 +162,10 @@ class TargetPolicyTest {
         "10.0.0.0/33",
         "10.0.0.0/",
         "10.0.0/8",
+        "010.0.0.0/8",
+        "167772160",
+        "[10.0.0.1]",
+        "fe80::%1/64",
         "256.0.0.0",
         "::/129",
         "1:2"
