@@ -1,6 +1,5 @@
 package org.justonce.platform;
 
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
@@ -35,12 +34,16 @@ public record TraceContext(String parent, String state) {
   private static final int LENGTH = 55;
   private static final int TRACE_ID = 3;
   private static final int TRACE_ID_END = 35;
-  private static final int PARENT_ID = 36;
-  private static final int PARENT_ID_END = 52;
   private static final int FLAGS = 53;
+
+  /** Neither id may be zero. A version after 00 may have more behind the flags; ff is invalid. */
+  private static final Pattern WELL_FORMED_PARENT =
+      Pattern.compile(
+          "(?s)(?!ff|00.{54})[0-9a-f]{2}-(?!0{32})[0-9a-f]{32}-(?!0{16})[0-9a-f]{16}-[0-9a-f]{2}(-.*)?");
 
   private static final int MAX_STATE_LENGTH = 512;
   private static final int MAX_STATE_MEMBERS = 32;
+  private static final Pattern STATE_SEPARATOR = Pattern.compile("[ \\t]*+,[ \\t]*+");
   private static final Pattern STATE_MEMBER =
       Pattern.compile("[a-z0-9][a-z0-9_*/@-]{0,255}=[ -~&&[^,=]]{0,255}[!-~&&[^,=]]");
 
@@ -58,7 +61,7 @@ public record TraceContext(String parent, String state) {
    * @param state several fields are joined by a comma; null for none
    */
   public static TraceContext received(String parent, String state) {
-    if (!isWellFormed(parent)) {
+    if (parent == null || !WELL_FORMED_PARENT.matcher(parent).matches()) {
       return begin();
     }
     boolean sampled = (HexFormat.fromHexDigit(parent.charAt(FLAGS + 1)) & SAMPLED_BIT) != 0;
@@ -104,77 +107,18 @@ public record TraceContext(String parent, String state) {
     return HexFormat.of().toHexDigits(random);
   }
 
-  /** A later version may have more behind what version 00 has. */
-  private static boolean isWellFormed(String parent) {
-    if (parent == null || parent.length() < LENGTH || parent.startsWith("ff")) {
-      return false;
-    }
-    if (parent.length() > LENGTH && (parent.startsWith("00") || parent.charAt(LENGTH) != '-')) {
-      return false;
-    }
-    return areDigits(parent, 0, TRACE_ID - 1)
-        && parent.charAt(TRACE_ID - 1) == '-'
-        && isId(parent, TRACE_ID, TRACE_ID_END)
-        && parent.charAt(TRACE_ID_END) == '-'
-        && isId(parent, PARENT_ID, PARENT_ID_END)
-        && parent.charAt(PARENT_ID_END) == '-'
-        && areDigits(parent, FLAGS, LENGTH);
-  }
-
-  private static boolean isId(String text, int begin, int end) {
-    if (!areDigits(text, begin, end)) {
-      return false;
-    }
-    for (int i = begin; i < end; i++) {
-      if (text.charAt(i) != '0') {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  /** Capitals are none. */
-  private static boolean areDigits(String text, int begin, int end) {
-    for (int i = begin; i < end; i++) {
-      char c = text.charAt(i);
-      if (!(c >= '0' && c <= '9' || c >= 'a' && c <= 'f')) {
-        return false;
-      }
-    }
-    return true;
-  }
-
   private static String wellFormedState(String state) {
     if (state == null || state.length() > MAX_STATE_LENGTH) {
       return "";
     }
-    List<String> members = new ArrayList<>();
-    for (String part : state.split(",")) {
-      String member = withoutBlanks(part);
-      if (!member.isEmpty()) {
-        members.add(member);
-      }
-    }
+    List<String> members =
+        STATE_SEPARATOR
+            .splitAsStream("," + state + ",")
+            .filter(member -> !member.isEmpty())
+            .toList();
     return members.size() <= MAX_STATE_MEMBERS
             && members.stream().allMatch(member -> STATE_MEMBER.matcher(member).matches())
         ? String.join(",", members)
         : "";
-  }
-
-  /** Blanks and tabs around a member belong to the list. */
-  private static String withoutBlanks(String part) {
-    int begin = 0;
-    int end = part.length();
-    while (begin < end && isBlank(part.charAt(begin))) {
-      begin++;
-    }
-    while (begin < end && isBlank(part.charAt(end - 1))) {
-      end--;
-    }
-    return part.substring(begin, end);
-  }
-
-  private static boolean isBlank(char c) {
-    return c == ' ' || c == '\t';
   }
 }
