@@ -76,24 +76,21 @@ final class GatewayCall {
       claim = requestedClaim;
       result = claim(claim);
     }
-    if (result instanceof ClaimResult.Completed completed) {
-      keyRules.requireSame(completed.fingerprint(), claim.fingerprint());
-      return Optional.of(replay(completed.answer()));
-    }
-    if (result instanceof ClaimResult.Running running) {
-      throw running.otherRequest()
-          ? keyRules.reused()
-          : new ProblemException(
-              IdempotencyProblem.REQUEST_IN_PROGRESS,
-              "The first request with this key is still running.");
-    }
-    if (result instanceof ClaimResult.Expired) {
-      throw IdempotencyProblem.keyExpired();
-    }
-    if (result instanceof ClaimResult.Abandoned) {
-      throw NoResponseException.effectUnknown();
-    }
-    return forward(claim, serviceRequest);
+    return switch (result) {
+      case ClaimResult.Claimed _ -> forward(claim, serviceRequest);
+      case ClaimResult.Completed completed -> {
+        keyRules.requireSame(completed.fingerprint(), claim.fingerprint());
+        yield Optional.of(replay(completed.answer()));
+      }
+      case ClaimResult.Running(boolean otherRequest) ->
+          throw otherRequest
+              ? keyRules.reused()
+              : new ProblemException(
+                  IdempotencyProblem.REQUEST_IN_PROGRESS,
+                  "The first request with this key is still running.");
+      case ClaimResult.Expired _ -> throw IdempotencyProblem.keyExpired();
+      case ClaimResult.Abandoned _ -> throw NoResponseException.effectUnknown();
+    };
   }
 
   /** Claims the key. Polls while an identical request, {@code Running(false)}, holds it. */

@@ -62,9 +62,15 @@ final class HeldKeys {
     }
     try {
       ClaimResult result = store.claim(claim);
-      if (result instanceof ClaimResult.Claimed) {
-        heldClaims.put(claim.id(), claim);
-        outage.worked(this);
+      switch (result) {
+        case ClaimResult.Claimed _ -> {
+          heldClaims.put(claim.id(), claim);
+          outage.worked(this);
+        }
+        case ClaimResult.Completed _,
+            ClaimResult.Running _,
+            ClaimResult.Expired _,
+            ClaimResult.Abandoned _ -> {}
       }
       return result;
     } catch (StoreDownException e) {
