@@ -29,8 +29,7 @@ final class RedisStore implements GatewayStore {
 
   /**
    * Lua helpers that precede each script. {@code call} adds the command's name to errors. ARGV[2]
-   * lists a request's hashes: the last (of the raw bytes) goes in the field {@code fingerprint},
-   * which earlier releases read, and the first (of the canonical body) in {@code content}.
+   * lists a request's hashes, of which any identifies a retry, and the first is stored.
    */
   private static final String PRELUDE =
       """
@@ -39,20 +38,14 @@ final class RedisStore implements GatewayStore {
         if type(result) == 'table' and result.err then error({err = result.err .. ' (' .. command .. ')'}) end
         return result
       end
-      local function record(...)
-        local r = call('HMGET', KEYS[1], 'content', 'fingerprint', ...)
-        local first = table.remove(r, 1)
-        r[1] = first or r[1]
-        return r
-      end
-      local content, bytes = (ARGV[2] or ''):match('^%S+'), (ARGV[2] or ''):match('.* (%S+)') or ARGV[2]
+      local content = (ARGV[2] or ''):match('^%S+')
       """;
 
   /** ARGV: owner, fingerprint, lease, retention, whether to take over, whether tombstones apply. */
   private static final byte[] CLAIM =
       script(
           """
-          local r = record('owner', 'status', 'headers', 'body')
+          local r = call('HMGET', KEYS[1], 'content', 'owner', 'status', 'headers', 'body')
           if r[3] then return {'completed', r[1], r[3], r[4], r[5], call('PTTL', KEYS[1])} end
           if r[2] == ARGV[1] then
             call('PEXPIRE', KEYS[2], ARGV[3])
@@ -69,14 +62,14 @@ final class RedisStore implements GatewayStore {
             return redis.error_reply('ERR Redis could forget keys: set its maxmemory-policy to noeviction')
           end
           if not call('SET', KEYS[2], ARGV[1], 'NX', 'PX', ARGV[3]) then return {'running', content} end
-          call('HSET', KEYS[1], 'fingerprint', bytes, 'content', content, 'owner', ARGV[1])
+          call('HSET', KEYS[1], 'content', content, 'owner', ARGV[1])
           call('PEXPIRE', KEYS[1], ARGV[4])
           return {'claimed'}""");
 
   private static final byte[] FIND =
       script(
           """
-          local r = record('status', 'headers', 'body')
+          local r = call('HMGET', KEYS[1], 'content', 'status', 'headers', 'body')
           if r[2] then return {'completed', r[1], r[2], r[3], r[4], call('PTTL', KEYS[1])} end
           return {'absent'}""");
 
@@ -91,7 +84,7 @@ final class RedisStore implements GatewayStore {
           local owner = call('HGET', KEYS[1], 'owner')
           if owner and owner ~= ARGV[1] then return {'lost'} end
           call('DEL', KEYS[2])
-          call('HSET', KEYS[1], 'owner', ARGV[1], 'fingerprint', bytes, 'content', content,
+          call('HSET', KEYS[1], 'owner', ARGV[1], 'content', content,
             'status', ARGV[5], 'headers', ARGV[6], 'body', ARGV[7])
           call('PEXPIRE', KEYS[1], ARGV[3])
           if ARGV[4] ~= '0' then call('SET', KEYS[3], '', 'PX', ARGV[4]) end
@@ -113,7 +106,7 @@ final class RedisStore implements GatewayStore {
           if r[2] or r[1] and r[1] ~= ARGV[1] then return {'lost'} end
           call('DEL', KEYS[2])
           if ARGV[3] ~= '0' then call('SET', KEYS[2], ARGV[1], 'PX', ARGV[3]) end
-          call('HSET', KEYS[1], 'fingerprint', bytes, 'content', content, 'owner', ARGV[1])
+          call('HSET', KEYS[1], 'content', content, 'owner', ARGV[1])
           call('PEXPIRE', KEYS[1], ARGV[4])
           return {'held'}""");
 
