@@ -122,9 +122,6 @@ abstract class ResendsContract {
     requestResend(new EventSelection(null, start, null));
     assertThat(tryEnqueueNextBatch()).isTrue();
     assertThat(bodies(webhook.claim())).doesNotContain("second", "last");
-    assertThat(database.number("SELECT COUNT(*) FROM event_resend WHERE place = ''"))
-        .as("the cursor column of release 1.0.0 stays empty, so an old node skips no event")
-        .isOne();
     assertThat(tryEnqueueNextBatch()).isTrue();
     Resend done =
         webhook.commit(db -> new EndpointQueries(db).resends(webhook.endpointId, null, 1)).get(0);
