@@ -16,6 +16,7 @@ import org.justonce.console.page.Labels;
 import org.justonce.console.page.ListPage;
 import org.justonce.console.page.PageParameters;
 import org.justonce.console.page.PageUrls;
+import org.justonce.console.page.StoredAmounts;
 import org.justonce.idempotency.RecordId;
 import org.justonce.inquiry.AuditList;
 import org.justonce.order.query.PaymentQueries;
@@ -61,7 +62,7 @@ public class AuditPage extends ListPage<AuditList.Row> {
         new FileColumn<>("Operator", AuditList.Row::actor),
         new FileColumn<>("Action", row -> new Labels().of(row.action())),
         new FileColumn<>("Target", AuditList.Row::target),
-        new FileColumn<>("Reason", row -> new Amounts().formatAmountsIn(row.reason())),
+        new FileColumn<>("Reason", new StoredAmounts()::reason),
         new FileColumn<>("Credential", AuditList.Row::credential),
         new FileColumn<>("Currency", AuditList.Row::currency),
         new FileColumn<>("Amount", row -> Amounts.decimal(row.amountMinor(), row.currency())),

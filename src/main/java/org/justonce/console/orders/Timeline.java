@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.justonce.admin.approval.Approval;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.Labels;
+import org.justonce.console.page.StoredAmounts;
 import org.justonce.order.AttemptOutcome;
 import org.justonce.order.HistoryView;
 import org.justonce.order.OrderStatus;
@@ -146,7 +147,7 @@ public final class Timeline {
                 approval.requestedBy(),
                 approval.decidedBy()),
         null,
-        new Amounts().formatAmountsIn(approval.note()));
+        new StoredAmounts().note(approval));
   }
 
   private static String paymentTitle(String type, AttemptOutcome outcome, String amountSuffix) {

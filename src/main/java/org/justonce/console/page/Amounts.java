@@ -4,9 +4,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Named;
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.util.Currency;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
@@ -14,6 +12,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.justonce.application.AmountFormat;
 import org.justonce.order.plan.MoneyAtRisk;
 
 /**
@@ -28,8 +27,6 @@ public class Amounts {
 
   private static final Pattern INPUT_FORMAT = Pattern.compile("([0-9]{1,18})(?:[.,]([0-9]+))?");
 
-  private static final Pattern AMOUNT_WITH_CODE = Pattern.compile("\\b([0-9]+) ([A-Z]{3})\\b");
-
   private static final Pattern INTEGER = Pattern.compile("-?[0-9]+");
 
   private static final int DEFAULT_DIGITS = 2;
@@ -40,22 +37,12 @@ public class Amounts {
   }
 
   public static String format(Object minor, String currency) {
-    BigDecimal amount = decimal(minor, currency);
-    if (amount == null) {
+    if (minor == null || currency == null) {
       return DASH;
     }
-    if (currency.equals(MoneyAtRisk.UNKNOWN_CURRENCY)) {
-      return "Unknown amount";
-    }
-    String symbol =
-        findCurrency(currency).map(known -> known.getSymbol(Locale.ENGLISH)).orElse(currency);
-    return String.format(
-        Locale.ENGLISH,
-        "%s%s%s%,." + amount.scale() + "f",
-        amount.signum() < 0 ? "-" : "",
-        symbol,
-        Character.isLetter(symbol.charAt(symbol.length() - 1)) ? " " : "",
-        amount.abs());
+    return currency.equals(MoneyAtRisk.UNKNOWN_CURRENCY)
+        ? "Unknown amount"
+        : AmountFormat.of(new BigInteger(minor.toString()), currency);
   }
 
   /**
@@ -83,7 +70,7 @@ public class Amounts {
   public static BigDecimal decimal(Object minor, String currency) {
     return minor == null || currency == null
         ? null
-        : new BigDecimal(new BigInteger(minor.toString()), fractionDigits(currency));
+        : new BigDecimal(new BigInteger(minor.toString()), AmountFormat.fractionDigits(currency));
   }
 
   /** Formats minor units without a currency symbol, as in {@code 50.69}. Null gives a dash. */
@@ -98,7 +85,7 @@ public class Amounts {
    * @param currency an unknown currency code allows three decimals
    */
   public static Optional<BigInteger> parseMinor(String input, String currency) {
-    int digits = findCurrency(currency).map(Amounts::fractionDigits).orElse(3);
+    int digits = inputDigits(currency, 3);
     Matcher amount = INPUT_FORMAT.matcher(input.strip());
     if (!amount.matches() || (amount.group(2) != null && amount.group(2).length() > digits)) {
       return Optional.empty();
@@ -110,8 +97,7 @@ public class Amounts {
 
   /** Returns an example of valid input for the currency. */
   public String example(String currency) {
-
-    int digits = findCurrency(currency).map(Amounts::fractionDigits).orElse(DEFAULT_DIGITS);
+    int digits = inputDigits(currency, DEFAULT_DIGITS);
     return digits == 0 ? "1290" : "12.9" + "0".repeat(digits - 1);
   }
 
@@ -119,24 +105,9 @@ public class Amounts {
     return "must be an amount such as " + new Amounts().example(currency);
   }
 
-  /** Formats the amounts in an API message that says "in minor units". Null gives null. */
-  public String formatAmountsIn(String sentence) {
-    if (sentence == null || !sentence.contains("in minor units")) {
-      return sentence;
-    }
-    return AMOUNT_WITH_CODE
-        .matcher(sentence.replaceAll(",? in minor units", ""))
-        .replaceAll(
-            amount ->
-                Matcher.quoteReplacement(
-                    findCurrency(amount.group(2)).isPresent()
-                        ? format(amount.group(1), amount.group(2))
-                        : amount.group()));
-  }
-
   /** Formats every integer in a message as an amount in minor units of the currency. */
   static String formatIntegers(String detail, String currency) {
-    return findCurrency(currency)
+    return AmountFormat.findCurrency(currency)
         .map(
             known ->
                 INTEGER
@@ -148,20 +119,9 @@ public class Amounts {
         .orElse(detail);
   }
 
-  private static int fractionDigits(String currency) {
-    return findCurrency(currency).map(Amounts::fractionDigits).orElse(0);
-  }
-
-  private static int fractionDigits(Currency currency) {
-    return Math.max(0, currency.getDefaultFractionDigits());
-  }
-
-  private static Optional<Currency> findCurrency(String code) {
-    try {
-      return Optional.ofNullable(code)
-          .map(known -> Currency.getInstance(known.strip().toUpperCase(Locale.ROOT)));
-    } catch (IllegalArgumentException e) {
-      return Optional.empty();
-    }
+  private static int inputDigits(String currency, int ifUnknown) {
+    return AmountFormat.findCurrency(currency).isPresent()
+        ? AmountFormat.fractionDigits(currency)
+        : ifUnknown;
   }
 }

@@ -88,10 +88,7 @@ public final class ConsolePage {
             .collect(Collectors.joining("; "));
     return showErrorHere(
         "%s Nothing was changed."
-            .formatted(
-                fieldErrors.isEmpty()
-                    ? new Amounts().formatAmountsIn(invalid.problem().detail())
-                    : fieldErrors + "."));
+            .formatted(fieldErrors.isEmpty() ? invalid.problem().detail() : fieldErrors + "."));
   }
 
   /** A field without a label gets one derived from the last segment of its path. */
@@ -100,11 +97,11 @@ public final class ConsolePage {
         field, SearchErrorMessages.label(field.replaceAll(".*\\.|\\[.*", "")));
   }
 
-  /** Formats a rejection for operators, with readable amounts and statuses. */
+  /** Formats a rejection for operators, with a readable status. */
   public static String rejectionMessage(String rejection) {
     String detail =
         TRAILING_STATUS
-            .matcher(new Amounts().formatAmountsIn(rejection))
+            .matcher(rejection)
             .replaceAll(
                 state ->
                     state.group().equals("PAID")

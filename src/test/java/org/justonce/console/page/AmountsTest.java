@@ -7,7 +7,6 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.justonce.payment.PaymentProblem;
 
 class AmountsTest {
 
@@ -77,24 +76,6 @@ class AmountsTest {
     assertThat(amounts.example(currency)).isEqualTo(example);
     assertThat(Amounts.parseMinor(example, currency)).isPresent();
     assertThat(Amounts.invalidAmountMessage(currency)).endsWith(" " + example);
-  }
-
-  @Test
-  void minorUnitsInApiMessagesAreFormattedAsAmounts() {
-    assertThat(amounts.formatAmountsIn("The order's total is 5069 EUR in minor units."))
-        .isEqualTo("The order's total is €50.69.");
-    assertThat(amounts.formatAmountsIn("The amount due is 500 JPY in minor units."))
-        .isEqualTo("The amount due is ¥500.");
-    assertThat(amounts.formatAmountsIn("The total is 100 USD in minor units."))
-        .isEqualTo("The total is $1.00.");
-    assertThat(
-            amounts.formatAmountsIn(
-                "Requested by clerk-2. At most 100000 EUR in minor units can be refunded."))
-        .isEqualTo("Requested by clerk-2. At most €1,000.00 can be refunded.");
-    assertThat(amounts.formatAmountsIn(PaymentProblem.reversed(500, "EUR", 30).detail()))
-        .startsWith("Of the payment's €5.00, €0.30 were refunded or are disputed. ");
-    assertThat(amounts.formatAmountsIn("The returned units of '500 EUR' must be at most 1."))
-        .isEqualTo("The returned units of '500 EUR' must be at most 1.");
   }
 
   @Test
