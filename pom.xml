@@ -31,6 +31,8 @@
     <caffeine.version>3.3.1</caffeine.version>
     <uuid-generator.version>5.3.0</uuid-generator.version>
     <metrics-api.version>5.1.2</metrics-api.version>
+    <!-- in the pom of justonce-client -->
+    <client-jackson.version>3.3.1</client-jackson.version>
     <!-- tests -->
     <camel.version>4.22.3</camel.version>
     <selenium.version>4.55.0</selenium.version>
@@ -145,6 +147,9 @@
     <dependency><groupId>org.apache.derby</groupId><artifactId>derbytools</artifactId><version>${derby.version}</version><scope>provided</scope></dependency>
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>42.7.15</version><scope>provided</scope></dependency>
 
+    <!-- For justonce-client, which is not in the WAR -->
+    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId><version>${client-jackson.version}</version><scope>provided</scope></dependency>
+
     <!-- In the WAR -->
     <dependency><groupId>org.primefaces</groupId><artifactId>primefaces</artifactId><version>15.0.13</version><classifier>jakarta</classifier></dependency>
     <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-core</artifactId><version>${flyway.version}</version></dependency>
@@ -160,9 +165,8 @@
     <!-- Stripe's API and signatures, with a newer Gson than it declares. The major version selects the version of Stripe's API -->
     <dependency><groupId>com.stripe</groupId><artifactId>stripe-java</artifactId><version>33.3.0</version></dependency>
     <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>2.15.0</version><scope>runtime</scope></dependency>
-    <!-- for the gateway. Java's own HTTP client sends requests on connections that an HTTP/1.0 service has closed.
-         Version 5.7 would add a User-Agent to forwarded requests, and follow the JVM's proxy settings -->
-    <dependency><groupId>org.apache.httpcomponents.client5</groupId><artifactId>httpclient5</artifactId><version>5.6.6</version></dependency>
+    <!-- for the gateway. Java's own HTTP client sends requests on connections that an HTTP/1.0 service has closed -->
+    <dependency><groupId>org.apache.httpcomponents.client5</groupId><artifactId>httpclient5</artifactId><version>5.7</version></dependency>
     <dependency><groupId>org.apache.james</groupId><artifactId>apache-mime4j-core</artifactId><version>0.8.16</version></dependency>
     <dependency><groupId>redis.clients</groupId><artifactId>jedis</artifactId><version>8.0.2</version></dependency>
     <!-- single sign-on, and the encryption of stored secrets -->
@@ -674,6 +678,8 @@
             <it.maven.settings>${session.request.userSettingsFile.path}</it.maven.settings>
             <!-- otherwise each JSON object would search the class path for the provider -->
             <jakarta.json.provider>org.eclipse.parsson.JsonProviderImpl</jakarta.json.provider>
+            <!-- in seconds. By default the client and most servers close an idle connection after 30, so a request could be sent just then -->
+            <jdk.httpclient.keepalive.timeout>20</jdk.httpclient.keepalive.timeout>
             <!-- the container of arquillian.xml -->
             <arquillian.launch>${it.in-container.database}</arquillian.launch>
           </systemPropertyVariables>

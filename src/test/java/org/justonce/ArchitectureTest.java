@@ -502,8 +502,9 @@ class ArchitectureTest {
   private static ArchRule onlyKnownLibraries() {
     return classes()
         .that()
-        // demo.web, which is not in the archive, uses the JDK's HTTP server.
-        .resideOutsideOfPackages(ROOT + "broker", ROOT + "adapter", ROOT + "demo.web")
+        // Not in the archive: demo.web uses the JDK's HTTP server, and the client uses Jackson.
+        .resideOutsideOfPackages(
+            ROOT + "broker", ROOT + "adapter", ROOT + "demo.web", ROOT + "client")
         .should()
         .onlyDependOnClassesThat(
             describe(

@@ -1,6 +1,7 @@
 package org.justonce.catalogue;
 
 import jakarta.inject.Inject;
+import org.justonce.application.AmountFormat;
 import org.justonce.platform.NodeSingleton;
 import org.justonce.security.AuditAction;
 import org.justonce.security.AuditTrail;
@@ -49,6 +50,6 @@ public record AuditedCatalogue(Catalogue catalogue, AuditTrail audit) {
   }
 
   private static String describePrice(PutProduct command) {
-    return command.priceMinor() + " " + command.currency() + " in minor units";
+    return AmountFormat.of(command.priceMinor(), command.currency());
   }
 }

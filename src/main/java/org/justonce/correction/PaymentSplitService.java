@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.justonce.application.AmountFormat;
 import org.justonce.application.Refusal;
 import org.justonce.application.TenantScope;
 import org.justonce.order.Allocations;
@@ -158,16 +159,16 @@ public record PaymentSplitService(
       return Optional.of(
           new Refusal(
               PaymentProblem.AMOUNT_MISMATCH,
-              "The shares exceed the payment's %d %s in minor units."
-                  .formatted(payment.amountMinor(), payment.currency())));
+              "The shares exceed the payment's %s."
+                  .formatted(AmountFormat.of(payment.amountMinor(), payment.currency()))));
     }
     long leftMinor = receipt.refundableMinor(receipt.part(payment.id()).orElseThrow());
     return sum.longValue() > leftMinor
             && shares.stream().noneMatch(share -> share.rule() == AmountRule.PART_PAYMENT)
         ? Optional.of(
             PaymentProblem.conflict(
-                "Some of the payment is refunded or disputed, and %d %s in minor units are left."
-                    .formatted(leftMinor, payment.currency())))
+                "Some of the payment is refunded or disputed, and %s are left."
+                    .formatted(AmountFormat.of(leftMinor, payment.currency()))))
         : Optional.empty();
   }
 

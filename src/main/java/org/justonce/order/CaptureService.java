@@ -7,6 +7,7 @@ import jakarta.transaction.Transactional;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BiConsumer;
+import org.justonce.application.AmountFormat;
 import org.justonce.application.Refusal;
 import org.justonce.application.TenantScope;
 import org.justonce.order.command.CapturePayment;
@@ -80,15 +81,15 @@ public class CaptureService {
       return Plan.rejected(
           new Refusal(
               OrderProblem.CAPTURE_TOO_HIGH,
-              "At most %d %s in minor units can be captured."
-                  .formatted(heldMinor, order.currency())),
+              "At most %s can be captured."
+                  .formatted(AmountFormat.of(heldMinor, order.currency()))),
           ChangeResult.Refused::new);
     }
     if (!hold.is(AuthorizationStatus.HELD) || !lifecycle.needs(order, hold)) {
       return conflict(
           hold.snapshot().captureMinor() > 0
-              ? "The order already has a capture of %d %s in minor units."
-                  .formatted(hold.snapshot().captureMinor(), order.currency())
+              ? "The order already has a capture of %s."
+                  .formatted(AmountFormat.of(hold.snapshot().captureMinor(), order.currency()))
               : "The order's authorization is " + hold.status() + ".");
     }
     if (hasExpired(hold)) {

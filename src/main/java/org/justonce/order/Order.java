@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.justonce.application.AmountFormat;
 import org.justonce.application.Refusal;
 import org.justonce.order.command.Adjustment;
 import org.justonce.order.command.OrderDetails;
@@ -301,8 +302,8 @@ public class Order {
         PaymentProblem.AMOUNT_MISMATCH,
         balance.allowsPartialPayments()
                 || (outstandingMinor > 0 && outstandingMinor != totalMinor())
-            ? "The amount due is " + outstandingMinor + " " + currency() + " in minor units."
-            : "The order's total is " + totalMinor() + " " + currency() + " in minor units.");
+            ? "The amount due is " + AmountFormat.of(outstandingMinor, currency()) + "."
+            : "The order's total is " + AmountFormat.of(totalMinor(), currency()) + ".");
   }
 
   /**

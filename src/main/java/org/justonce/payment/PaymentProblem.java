@@ -2,6 +2,7 @@ package org.justonce.payment;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
+import org.justonce.application.AmountFormat;
 import org.justonce.application.Refusal;
 import org.justonce.platform.ProblemCatalog;
 import org.justonce.platform.ProblemType;
@@ -74,8 +75,9 @@ public enum PaymentProblem implements ProblemType {
   /** Rejects applying a payment of which {@code reversedMinor} is refunded or disputed. */
   public static Refusal reversed(long amountMinor, String currency, long reversedMinor) {
     return conflict(
-        "Of the payment's %d %s, %d %s were refunded or are disputed, in minor units. Accept the difference to apply it anyway."
-            .formatted(amountMinor, currency, reversedMinor, currency));
+        "Of the payment's %s, %s were refunded or are disputed. Accept the difference to apply it anyway."
+            .formatted(
+                AmountFormat.of(amountMinor, currency), AmountFormat.of(reversedMinor, currency)));
   }
 
   public static Refusal conflict(String detail) {

@@ -95,7 +95,7 @@ class ConfirmedPlansTest extends MoneyFixture {
         .map(PlanPreview::needsApproval)
         .containsExactly(false, true);
     assertThat(rejectionOf(submit(ANN, pay(order, "too much", 1001), "")))
-        .startsWith("The amount due is 990");
+        .startsWith("The amount due is €9.90");
     assertThat(rejectionOf(submit(ANN, done, ""))).isEqualTo("This was already done.");
 
     assertThat(rowCounts()).isEqualTo(before);

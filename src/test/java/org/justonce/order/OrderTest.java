@@ -78,7 +78,7 @@ class OrderTest {
         .hasValueSatisfying(
             refusal -> {
               assertThat(refusal.problem()).isEqualTo(PaymentProblem.AMOUNT_MISMATCH);
-              assertThat(refusal.detail()).contains("100 EUR");
+              assertThat(refusal.detail()).contains("€1.00");
             });
     assertThatThrownBy(() -> order.markPaid(fact, AmountRule.MUST_FIT))
         .isInstanceOf(IllegalStateException.class);

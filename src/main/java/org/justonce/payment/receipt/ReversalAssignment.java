@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import org.justonce.application.AmountFormat;
 import org.justonce.application.Refusal;
 import org.justonce.payment.PaymentProblem;
 import org.justonce.payment.receipt.ReceiptPart.Use;
@@ -194,8 +195,8 @@ public final class ReversalAssignment {
         : Optional.of(
             new Refusal(
                 PaymentProblem.AMOUNT_MISMATCH,
-                "The shares must add up to %d %s in minor units, and each must fit a payment of this receipt."
-                    .formatted(assigned.amountMinor(), assigned.currency())));
+                "The shares must add up to %s, and each must fit a payment of this receipt."
+                    .formatted(AmountFormat.of(assigned.amountMinor(), assigned.currency()))));
   }
 
   private static Optional<ReceiptPart> requestedFrom(Receipt receipt, Reversal reversal) {

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Objects;
 import java.util.Optional;
+import org.justonce.application.AmountFormat;
 import org.justonce.application.Refusal;
 import org.justonce.order.OrderProblem;
 import org.justonce.order.OrderStore;
@@ -183,12 +184,13 @@ record RefundRecording(
     Receipt receipt = locked.current();
     long leftMinor = Math.max(0, receipt.part(partId()).map(receipt::keptMinor).orElse(0L));
     String detail =
-        "Only %d %s in minor units are left of the payment. If more has really gone back, accept the overrefund.";
+        "Only %s are left of the payment. If more has really gone back, accept the overrefund.";
     return isAwaited() || record.acceptsOverrefund() || refund.amountMinor() <= leftMinor
         ? Optional.empty()
         : Optional.of(
             new Refusal(
-                OrderProblem.REFUND_TOO_HIGH, detail.formatted(leftMinor, refund.currency())));
+                OrderProblem.REFUND_TOO_HIGH,
+                detail.formatted(AmountFormat.of(leftMinor, refund.currency()))));
   }
 
   /** Without the provider's id, the refund is booked under ours. */

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.justonce.application.AmountFormat;
 import org.justonce.application.Refusal;
 import org.justonce.application.TenantScope;
 import org.justonce.application.paging.TimeSlice;
@@ -264,10 +265,11 @@ public class RefundService {
   private static Refusal amountTooHigh(Order order, List<Refundable> refundable) {
     return new Refusal(
         OrderProblem.REFUND_TOO_HIGH,
-        "At most %d %s in minor units can be refunded. Pending refunds count, and a disputed payment cannot be refunded."
+        "At most %s can be refunded. Pending refunds count, and a disputed payment cannot be refunded."
             .formatted(
-                refundable.stream().mapToLong(Refundable::refundableMinor).sum(),
-                order.currency()));
+                AmountFormat.of(
+                    refundable.stream().mapToLong(Refundable::refundableMinor).sum(),
+                    order.currency())));
   }
 
   private static Optional<Refusal> checkReturnLines(

@@ -50,14 +50,16 @@ class LibraryJarsIT {
   }
 
   @Test
-  void theLayersHaveThreeDependenciesAndTheClientHasNone() {
+  void theLayersHaveThreeDependenciesAndTheClientHasOne() {
     LibraryPom layers = LibraryPom.of("justonce-layers");
     assertThat(layers.dependencies())
         .extracting(File::getName)
         .extracting(name -> name.substring(0, name.lastIndexOf('-')))
         .containsExactly("caffeine", "java-uuid-generator", "microprofile-metrics-api");
     assertThat(layers.text().lines().filter(line -> line.contains("<artifactId>*<"))).hasSize(3);
-    assertThat(LibraryPom.of("justonce-client").text()).doesNotContain("<dependency>");
+    assertThat(LibraryPom.of("justonce-client").dependencies())
+        .singleElement()
+        .matches(jar -> jar.getName().startsWith("jackson-core-"));
   }
 
   @Test

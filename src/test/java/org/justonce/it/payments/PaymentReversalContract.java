@@ -314,7 +314,7 @@ abstract class PaymentReversalContract {
     Api operator = app.as(Api.OPERATOR);
     Answer rejection = operator.resolve(payment, Api.applyTo(other)).send();
     assertThat(rejection.summary()).isEqualTo("409 payment-state-conflict");
-    assertThat(rejection.text()).contains("20 EUR were refunded or are disputed");
+    assertThat(rejection.text()).contains("€0.20 were refunded or are disputed");
     String acceptingBody = Api.applyTo(other).replaceFirst("\\{", "{\"acceptDifference\":true,");
     assertThat(operator.resolve(payment, acceptingBody).send().status()).isEqualTo(200);
     assertThat(shop.get(Api.ORDERS + "/" + other + "/history").send().text())

@@ -151,7 +151,7 @@ abstract class RefundsContract {
     await("a full refund").atMost(TIMEOUT).until(() -> refundedMinor() == 2 * Api.PRICE);
     assertThat(provider.refundedMinor(order)).isEqualTo(2 * Api.PRICE);
     assertThat(refund(shop, amountJson(1)).send().json().getString("detail"))
-        .contains("At most 0 EUR");
+        .contains("At most €0.00");
   }
 
   @Test
