@@ -29,7 +29,8 @@ final class RedisStore implements GatewayStore {
 
   /**
    * Lua helpers that precede each script. {@code call} adds the command's name to errors. ARGV[2]
-   * lists a request's hashes, of which any identifies a retry, and the first is stored.
+   * lists a request's hashes, of which any identifies a retry, and the first is stored. A record
+   * of the second preview has its hash in the field {@code fingerprint}.
    */
   private static final String PRELUDE =
       """
@@ -38,6 +39,12 @@ final class RedisStore implements GatewayStore {
         if type(result) == 'table' and result.err then error({err = result.err .. ' (' .. command .. ')'}) end
         return result
       end
+      local function record(...)
+        local r = call('HMGET', KEYS[1], 'content', 'fingerprint', ...)
+        local first = table.remove(r, 1)
+        r[1] = first or r[1]
+        return r
+      end
       local content = (ARGV[2] or ''):match('^%S+')
       """;
 
@@ -45,7 +52,7 @@ final class RedisStore implements GatewayStore {
   private static final byte[] CLAIM =
       script(
           """
-          local r = call('HMGET', KEYS[1], 'content', 'owner', 'status', 'headers', 'body')
+          local r = record('owner', 'status', 'headers', 'body')
           if r[3] then return {'completed', r[1], r[3], r[4], r[5], call('PTTL', KEYS[1])} end
           if r[2] == ARGV[1] then
             call('PEXPIRE', KEYS[2], ARGV[3])
@@ -69,7 +76,7 @@ final class RedisStore implements GatewayStore {
   private static final byte[] FIND =
       script(
           """
-          local r = call('HMGET', KEYS[1], 'content', 'status', 'headers', 'body')
+          local r = record('status', 'headers', 'body')
           if r[2] then return {'completed', r[1], r[2], r[3], r[4], call('PTTL', KEYS[1])} end
           return {'absent'}""");
 

@@ -11,6 +11,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.justonce.idempotency.DownstreamKey;
 import org.justonce.idempotency.Fingerprint;
 import org.justonce.idempotency.IdempotencyStore.ClaimResult;
@@ -43,23 +45,13 @@ class RedisStoreIT extends GatewayStoreContract {
         RedisSettings.of(url, Optional.empty(), 0), Optional.of(tombstoneLifetime));
   }
 
-  @Test
-  void aRecordOfRelease130IsReplayed() {
-    RecordId key = new RecordId("acme", "stored by 1.3.0");
+  /** The second preview stored the field "fingerprint", and later releases "content". */
+  @ParameterizedTest
+  @CsvSource({"content, c1:content", "fingerprint, v1:bytes"})
+  void aRecordOfEachReleaseIsReplayed(String field, String hash) {
+    RecordId key = new RecordId("acme", "stored in " + field);
     Map<String, String> fields =
-        Map.of(
-            "owner",
-            "o",
-            "fingerprint",
-            "v1:bytes",
-            "content",
-            "c1:content",
-            "status",
-            "201",
-            "headers",
-            "[]",
-            "body",
-            "done");
+        Map.of("owner", "o", field, hash, "status", "201", "headers", "[]", "body", "done");
     redis.execute(
         jedis -> {
           jedis.select(3);
@@ -69,7 +61,7 @@ class RedisStoreIT extends GatewayStoreContract {
 
     try (GatewayStore store = open(ONE_HOUR)) {
       ClaimResult.Completed replay = (ClaimResult.Completed) store.claim(claim(key, HASHES));
-      assertThat(replay.fingerprint()).isEqualTo(new Fingerprint("c1:content"));
+      assertThat(replay.fingerprint()).isEqualTo(new Fingerprint(hash));
       assertThat(replay.answer().body()).asString(UTF_8).isEqualTo("done");
     }
   }
