@@ -73,7 +73,7 @@
         <permission type="send" roles="justonce,amq"/>
         <permission type="createDurableQueue" roles="amq"/>
         <permission type="deleteDurableQueue" roles="amq"/>
-        <permission type="browse" roles="justonce,amq"/>
+        <permission type="browse" roles="amq"/>
       </security-setting>
       <!-- the application may ask whether messages can be dropped, and which dead letters there are -->
       <security-setting match="activemq.management">
@@ -105,14 +105,13 @@
         <permission type="browse" roles="justonce,amq"/>
         <permission type="send" roles="justonce,warehouses"/>
       </security-setting>
-      <!-- where partners and warehouses wait for answers; their clients make these queues when they first use them.
-           The application browses and consumes in reply queues only to offer an unread reply under its other id -->
+      <!-- where partners and warehouses wait for answers; their clients make these queues when they first use them -->
       <security-setting match="answers.#">
         <permission type="send" roles="justonce"/>
         <permission type="createAddress" roles="order-partners,warehouses"/>
         <permission type="createDurableQueue" roles="order-partners,warehouses"/>
-        <permission type="consume" roles="justonce,order-partners,warehouses"/>
-        <permission type="browse" roles="justonce,order-partners,warehouses,amq"/>
+        <permission type="consume" roles="order-partners,warehouses"/>
+        <permission type="browse" roles="order-partners,warehouses,amq"/>
         <permission type="deleteDurableQueue" roles="amq"/>
         <permission type="deleteAddress" roles="amq"/>
       </security-setting>
@@ -121,8 +120,8 @@
         <permission type="send" roles="justonce"/>
         <permission type="createAddress" roles="payment-gateways,amq"/>
         <permission type="createDurableQueue" roles="payment-gateways,amq"/>
-        <permission type="consume" roles="justonce,payment-gateways,amq"/>
-        <permission type="browse" roles="justonce,payment-gateways,amq"/>
+        <permission type="consume" roles="payment-gateways,amq"/>
+        <permission type="browse" roles="payment-gateways,amq"/>
         <permission type="deleteDurableQueue" roles="amq"/>
         <permission type="deleteAddress" roles="amq"/>
       </security-setting>
@@ -134,8 +133,8 @@
         <permission type="send" roles="justonce"/>
         <permission type="createAddress" roles="acme,amq"/>
         <permission type="createDurableQueue" roles="acme,amq"/>
-        <permission type="consume" roles="justonce,acme,amq"/>
-        <permission type="browse" roles="justonce,acme,amq"/>
+        <permission type="consume" roles="acme,amq"/>
+        <permission type="browse" roles="acme,amq"/>
         <permission type="deleteDurableQueue" roles="amq"/>
         <permission type="deleteAddress" roles="amq"/>
       </security-setting>
@@ -146,8 +145,8 @@
         <permission type="send" roles="justonce"/>
         <permission type="createAddress" roles="globex,amq"/>
         <permission type="createDurableQueue" roles="globex,amq"/>
-        <permission type="consume" roles="justonce,globex,amq"/>
-        <permission type="browse" roles="justonce,globex,amq"/>
+        <permission type="consume" roles="globex,amq"/>
+        <permission type="browse" roles="globex,amq"/>
         <permission type="deleteDurableQueue" roles="amq"/>
         <permission type="deleteAddress" roles="amq"/>
       </security-setting>

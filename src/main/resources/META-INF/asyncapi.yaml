@@ -259,11 +259,8 @@ components:
       required: [status]
       properties:
         status: {type: integer, description: of HTTP}
-        JMSCorrelationID: {type: string, description: "as correlateBy says, else that of the request, else its JMSMessageID; a request with a messageId gets one reply under either id, or one under each if it has a fixed reply queue and does not expire"}
+        JMSCorrelationID: {type: string, description: "as correlateBy says, else that of the request, else its JMSMessageID or, if the server is set to that, its messageId"}
         messageId: {type: string, description: that of the request}
-        justonceCorrelationId: {type: string, description: "for the server's use: the id that a reply to a request with two ids was first sent under"}
-        justonceOtherCorrelationId: {type: string, description: "for the server's use: the id under which that reply is offered if it stays unread"}
-        justonceTimestamp: {type: integer, format: int64, description: "for the server's use: the JMSTimestamp that an offered reply had at first"}
         traceparent: {type: string}
     EventHeaders:
       type: object

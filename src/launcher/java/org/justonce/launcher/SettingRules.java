@@ -3,7 +3,6 @@ package org.justonce.launcher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.justonce.setting.Rule;
 import org.justonce.setting.Setting;
 
 /** Validates the operator's settings, so that all wrong values are reported before the start. */
@@ -11,12 +10,8 @@ final class SettingRules {
 
   private SettingRules() {}
 
-  private static Optional<Rule> ruleOf(String variable) {
-    return Setting.ofVariable(variable).map(Setting::rule);
-  }
-
   static boolean isKnown(String variable) {
-    return ruleOf(variable).isPresent();
+    return Setting.ofVariable(variable).isPresent();
   }
 
   /** Returns an error message for each invalid setting. */
@@ -26,17 +21,17 @@ final class SettingRules {
         .variables()
         .forEach(
             (variable, value) ->
-                ruleOf(variable)
-                    .flatMap(rule -> validate(rule, variable, value))
+                Setting.ofVariable(variable)
+                    .flatMap(setting -> validate(setting, variable, value))
                     .ifPresent(errors::add));
     return errors;
   }
 
   /** Returns the value's error, if any. Windows line ends leave a carriage return in a value. */
-  private static Optional<String> validate(Rule rule, String variable, String value) {
+  private static Optional<String> validate(Setting setting, String variable, String value) {
     return value.endsWith("\r")
         ? Optional.of(variable + " ends with a carriage return, but must have a Unix line end")
-        : rule.validate(variable, value);
+        : setting.validate(variable, value);
   }
 
   /**
@@ -44,8 +39,6 @@ final class SettingRules {
    * start, since Kubernetes defines {@code JUSTONCE_*} variables for a service named justonce.
    */
   static List<String> unknownVariables(Settings settings) {
-    return settings.variables().keySet().stream()
-        .filter(variable -> ruleOf(variable).isEmpty())
-        .toList();
+    return settings.variables().keySet().stream().filter(variable -> !isKnown(variable)).toList();
   }
 }

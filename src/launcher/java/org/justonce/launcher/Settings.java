@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -26,9 +25,8 @@ final class Settings {
   static final String PREFIX = "JUSTONCE_";
   static final String DATA_DIR = "data.dir";
 
-  /** The only settings for which an empty value differs from the default. */
-  private static final Set<String> MAY_BE_EMPTY =
-      Set.of(variable("outbox.async-factory"), variable("outbox.transacted-factory"));
+  /** The only setting for which an empty value differs from the default. */
+  private static final String MAY_BE_EMPTY = variable("outbox.transacted-factory");
 
   private final Map<String, String> byVariable = new TreeMap<>();
 
@@ -78,7 +76,7 @@ final class Settings {
   }
 
   private void putIfSetting(String name, String value) {
-    if (isSetting(name) && (!value.isBlank() || MAY_BE_EMPTY.contains(toVariableName(name)))) {
+    if (isSetting(name) && (!value.isBlank() || MAY_BE_EMPTY.equals(toVariableName(name)))) {
       byVariable.put(toVariableName(name), value);
     }
   }

@@ -22,7 +22,7 @@ import org.justonce.setting.Setting;
 /**
  * Produces the values for {@link Configured}. On first use, at startup, this bean validates all
  * injected settings and reports every invalid one. That includes the libraries' numbers and
- * durations, for which Payara would silently inject the default.
+ * durations, for which Payara would silently inject the default, and settings that were removed.
  */
 @ApplicationScoped
 class ConfiguredValues {
@@ -43,7 +43,8 @@ class ConfiguredValues {
 
   @PostConstruct
   void check() {
-    Set<String> errors = new TreeSet<>();
+    Set<String> errors =
+        new TreeSet<>(Setting.removedAmong(config.getPropertyNames(), this::rawValue));
     beans.getBeans(Object.class, Any.Literal.INSTANCE).stream()
         .flatMap(bean -> bean.getInjectionPoints().stream())
         .forEach(point -> validate(point).ifPresent(errors::add));
@@ -86,7 +87,7 @@ class ConfiguredValues {
     Optional<Setting> setting = setting(point);
     if (setting.isPresent()) {
       String key = setting.get().key();
-      return rawValue(key).flatMap(value -> setting.get().rule().validate(key, value));
+      return rawValue(key).flatMap(value -> setting.get().validate(key, value));
     }
     Format format =
         FORMATS.get(

@@ -23,9 +23,7 @@ class ArtemisCheck {
       core.client.impl.ClientSessionFactoryImpl connection.getRemoteAddress connection.getTransportConnection.forceClose
       api.core.Pair getA
       jms.client.ActiveMQConnection getSessionFactory
-      jms.client.ActiveMQConnectionFactory getServerLocator setUseTopologyForLoadBalancing setReconnectAttempts setInitialConnectAttempts setConsumerWindowSize setCallTimeout
-      jms.client.ActiveMQQueueBrowser session.queueQuery.getConsumerCount
-      jms.client.ActiveMQQueue getSimpleAddress"""
+      jms.client.ActiveMQConnectionFactory getServerLocator setUseTopologyForLoadBalancing setReconnectAttempts setInitialConnectAttempts setConsumerWindowSize setCallTimeout"""
           .replaceAll("(?m)^", "org.apache.activemq.artemis.");
 
   void atStart(@Observes JobSchedule jobs) {
@@ -39,9 +37,7 @@ class ArtemisCheck {
   static void check(ConnectionFactory factory) {
     if (ArtemisActivation.isArtemis(factory)) {
       ReflectionCheck.warnIfMissing(
-          factory,
-          MEMBERS,
-          "Lost consumers may not be replaced, a broker pair not followed, and unread replies not offered.");
+          factory, MEMBERS, "Lost consumers may not be replaced, and a broker pair not followed.");
     }
   }
 }

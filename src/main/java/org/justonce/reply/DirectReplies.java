@@ -26,15 +26,13 @@ final class DirectReplies {
   private static final int MAX_CACHED_REJECTIONS = 10_000;
 
   private final ScheduledExecutorService timer;
-  private final UnreadReplies unreadReplies;
 
   /** Hashes of the rejections that this node has sent, so that redeliveries do not repeat them. */
   private final Cache<String, Boolean> rejections =
       Caffeine.newBuilder().maximumSize(MAX_CACHED_REJECTIONS).executor(Runnable::run).build();
 
-  DirectReplies(ScheduledExecutorService timer, UnreadReplies unreadReplies) {
+  DirectReplies(ScheduledExecutorService timer) {
     this.timer = timer;
-    this.unreadReplies = unreadReplies;
   }
 
   static String json(Problem problem) {
@@ -50,8 +48,7 @@ final class DirectReplies {
     rejections.invalidate(hash);
     boolean isSent =
         send(
-            to,
-            to.messages(
+            to.message(
                 Identifiers.next(),
                 problem.status(),
                 json(problem),
@@ -70,18 +67,13 @@ final class DirectReplies {
     }
   }
 
-  /** Returns whether the broker has stored all the messages. */
-  boolean send(ReplyAddress to, List<OutgoingMessage> messages) {
-    return unreadReplies.sendAndWatch(List.of(to), () -> send(messages));
-  }
-
-  private boolean send(List<OutgoingMessage> messages) {
+  /** Returns whether the broker has stored the reply. */
+  boolean send(OutgoingMessage reply) {
     try {
-      return TransactedSender.configured()
-              .sendWithin(ReplyRelay.SEND_TIMEOUT, timer, messages, Function.identity())
-              .sent()
-              .size()
-          == messages.size();
+      return !TransactedSender.configured()
+          .sendWithin(ReplyRelay.SEND_TIMEOUT, timer, List.of(reply), Function.identity())
+          .sent()
+          .isEmpty();
     } catch (RuntimeException e) {
       LOG.trace("Cannot send a reply", e);
       return false;

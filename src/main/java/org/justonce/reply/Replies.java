@@ -63,8 +63,8 @@ class Replies {
     database.execute(
         """
         INSERT INTO reply (id, consumer, message_id, status, body, trace_context,
-          destination, topic, correlation_id, correlation, correlation_asked, asked, asked_at, due_at)
-        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, %s, %s)"""
+          destination, topic, correlation, correlation_asked, asked, asked_at, due_at)
+        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, %s, %s)"""
             .formatted(
                 database.now(), to.isPresent() ? database.nowPlus(LOCAL_RESERVATION) : "NULL"),
         Identifiers.next(),
@@ -75,7 +75,6 @@ class Replies {
         CallContext.current().trace().stored(),
         to.map(ReplyAddress::destination).orElse(null),
         to.filter(ReplyAddress::isTopic).isPresent() ? 1 : 0,
-        to.map(ReplyAddress::correlation).map(Correlation::legacyColumnValue).orElse(null),
         to.map(ReplyAddress::correlation).orElse(Correlation.by(null)).json(),
         1,
         to.isPresent() ? 1 : 0);
@@ -89,13 +88,12 @@ class Replies {
   void scheduleResend(Delivery delivery, ReplyAddress to) {
     database.execute(
         """
-        UPDATE reply SET destination = ?, topic = ?, correlation_id = ?, correlation = ?,
+        UPDATE reply SET destination = ?, topic = ?, correlation = ?,
           correlation_asked = asked + 1, asked = asked + 1, asked_at = %1$s, due_at = %2$s, failure = NULL
         WHERE consumer = ? AND message_id = ?"""
             .formatted(database.now(), database.nowPlus(LOCAL_RESERVATION)),
         to.destination(),
         to.isTopic() ? 1 : 0,
-        to.correlation().legacyColumnValue(),
         to.correlation().json(),
         delivery.consumer(),
         delivery.messageId());

@@ -6,7 +6,6 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Objects;
 import org.justonce.messaging.OutgoingMessage;
 import org.justonce.platform.StoredInstant;
@@ -37,12 +36,13 @@ public class Reply {
   /** 1 if the destination is a topic, and 0 for a queue. */
   private int topic;
 
+  /** The correlation id in rows that release 1.0.0 wrote last. */
   @Column(name = "correlation_id")
   private String correlationId;
 
   /**
    * The {@link Correlation} as JSON. It is stale if the two request counts below differ, because
-   * release 1.0.0 updates only {@code correlationId} for a repeated request.
+   * release 1.0.0 updated only {@code correlationId} for a repeated request.
    */
   private String correlation;
 
@@ -106,8 +106,8 @@ public class Reply {
     return dueAt != null && !hasFailed() && !address().equals(requester);
   }
 
-  List<OutgoingMessage> messages() {
+  OutgoingMessage message() {
     return address()
-        .messages(id + "-" + requestCount, status, body, TraceContext.ofStored(traceContext));
+        .message(id + "-" + requestCount, status, body, TraceContext.ofStored(traceContext));
   }
 }

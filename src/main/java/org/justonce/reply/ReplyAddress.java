@@ -7,13 +7,11 @@ import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.Queue;
-import jakarta.jms.TemporaryQueue;
 import jakarta.jms.Topic;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -26,11 +24,8 @@ import org.justonce.messaging.OutgoingMessage;
 import org.justonce.messaging.UnusableMessageException;
 import org.justonce.platform.TraceContext;
 
-/** The name of the queue or topic, and the correlation ids, for the reply to a JMS request. */
+/** The name of the queue or topic, and the correlation id, for the reply to a JMS request. */
 record ReplyAddress(String destination, boolean isTopic, Correlation correlation) {
-  /** When a request gets a reply under each of its two ids, the second may never be consumed. */
-  private static final Duration SECOND_REPLY_TTL = Duration.ofMinutes(10);
-
   /** Matches the prefix that remains on a queue name from a STOMP client. */
   private static final Pattern QUEUE_PREFIX = Pattern.compile("^(queue//|/queue/)");
 
@@ -52,10 +47,8 @@ record ReplyAddress(String destination, boolean isTopic, Correlation correlation
               Objects.toString(name(message, to), ""),
               message.getJMSDeliveryMode() == DeliveryMode.PERSISTENT);
       ReplyQueueName.check(name, MessageOrigin.of(message).sender(), ownDestinations);
-      boolean isTemporary = to instanceof TemporaryQueue || ReplyQueueName.looksTemporary(name);
       return Optional.of(
-          new ReplyAddress(
-              name, to instanceof Topic, Correlation.of(message, correlateBy, isTemporary)));
+          new ReplyAddress(name, to instanceof Topic, Correlation.of(message, correlateBy)));
     } catch (JMSException e) {
       throw new UnusableMessageException("JMSReplyTo cannot be read.");
     }
@@ -74,45 +67,26 @@ record ReplyAddress(String destination, boolean isTopic, Correlation correlation
         .replaceFirst("");
   }
 
-  /** Builds one message for each correlation id. The body must be a JSON object. */
-  List<OutgoingMessage> messages(
-      String deduplicationId, int status, String body, TraceContext trace) {
+  /** Builds the reply. The body must be a JSON object. */
+  OutgoingMessage message(String deduplicationId, int status, String body, TraceContext trace) {
     Map<String, Object> properties = new HashMap<>();
     properties.put("status", status);
     if (correlation.messageId() != null) {
       properties.put(IdempotentReceiver.MESSAGE_ID, correlation.messageId());
     }
-    if (correlation.fallbackId() != null) {
-      properties.put(ReplyQueue.ORIGINAL_ID_PROPERTY, correlation.id());
-      properties.put(ReplyQueue.FALLBACK_ID_PROPERTY, correlation.fallbackId());
-    }
     trace.passTo(properties::put);
     String text = ReplyQueueName.dropsProperties(destination) ? withStatus(body, status) : body;
     ByteBuffer bytes =
         correlation.isBytes() ? ByteBuffer.wrap(HexFormat.of().parseHex(correlation.id())) : null;
-    OutgoingMessage first =
-        new OutgoingMessage(
-            destination,
-            isTopic,
-            deduplicationId,
-            bytes == null ? correlation.id() : null,
-            properties,
-            text,
-            bytes,
-            Duration.ZERO);
-    return correlation.secondReplyId() == null
-        ? List.of(first)
-        : List.of(
-            first,
-            new OutgoingMessage(
-                destination,
-                isTopic,
-                deduplicationId + "-second",
-                correlation.secondReplyId(),
-                properties,
-                text,
-                null,
-                SECOND_REPLY_TTL));
+    return new OutgoingMessage(
+        destination,
+        isTopic,
+        deduplicationId,
+        bytes == null ? correlation.id() : null,
+        properties,
+        text,
+        bytes,
+        Duration.ZERO);
   }
 
   /**

@@ -18,7 +18,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Collectors;
 import org.justonce.application.Configured;
 import org.justonce.application.job.JobSchedule;
-import org.justonce.messaging.OutgoingMessage;
 import org.justonce.messaging.TransactedSender;
 import org.justonce.platform.Figures;
 import org.justonce.platform.Log;
@@ -56,8 +55,6 @@ public class ReplyRelay {
 
   @Resource private ManagedScheduledExecutorService timer;
   @Inject private Replies replies;
-  @Inject private UnreadReplies unreadReplies;
-
   @Inject private Figures gauges;
 
   @Inject
@@ -72,10 +69,6 @@ public class ReplyRelay {
 
   void schedule(@Observes JobSchedule jobs) {
     jobs.every(INTERVAL, "Answers to messages", this::sendDueReplies, wakeUp);
-    jobs.every(
-        UnreadReplies.FIRST_BACKOFF,
-        "Offers of unread replies",
-        unreadReplies::resendUnderFallbackId);
     jobs.every(
         COUNT_INTERVAL,
         "Count of undeliverable replies",
@@ -129,28 +122,14 @@ public class ReplyRelay {
     }
   }
 
-  /** One message of a reply. The reply counts as sent when all its messages are sent. */
-  private record Part(Reply reply, OutgoingMessage message) {}
-
   private void sendToDestination(List<Reply> group) {
-    if (group.get(0).age().compareTo(FAILURE_GRACE_PERIOD) >= 0) {
+    if (group.getFirst().age().compareTo(FAILURE_GRACE_PERIOD) >= 0) {
       requireBroker();
     }
     long startNanos = System.nanoTime();
-    List<Part> parts =
-        group.stream()
-            .flatMap(reply -> reply.messages().stream().map(message -> new Part(reply, message)))
-            .toList();
-    TransactedSender.Result<Part> result =
-        unreadReplies.sendAndWatch(
-            group.stream().map(Reply::address).toList(),
-            () ->
-                TransactedSender.configured()
-                    .sendWithin(SEND_TIMEOUT, timer, parts, Part::message));
-    int sentCount =
-        result.sent().size() == parts.size()
-            ? group.size()
-            : group.indexOf(parts.get(result.sent().size()).reply());
+    TransactedSender.Result<Reply> result =
+        TransactedSender.configured().sendWithin(SEND_TIMEOUT, timer, group, Reply::message);
+    int sentCount = result.sent().size();
     replies.stopSending(group.subList(0, sentCount));
     // A send that timed out may mean a full destination rather than a broker failure.
     if (result.failure().isPresent() && System.nanoTime() - startNanos < SEND_TIMEOUT.toNanos()) {
@@ -171,7 +150,7 @@ public class ReplyRelay {
   private void requireBroker() {
     Optional<RuntimeException> failure =
         TransactedSender.configured()
-            .sendWithin(SEND_TIMEOUT, timer, List.of(), Part::message)
+            .sendWithin(SEND_TIMEOUT, timer, List.of(), Reply::message)
             .failure();
     if (failure.isPresent()) {
       throw failure.get();
@@ -179,7 +158,7 @@ public class ReplyRelay {
   }
 
   private void handleFailure(List<Reply> group, String failure, boolean mayGiveUp) {
-    String destination = group.get(0).address().destination();
+    String destination = group.getFirst().address().destination();
     List<Reply> newFailures =
         group.stream()
             .filter(reply -> !reply.hasFailed() && reply.age().compareTo(FAILURE_GRACE_PERIOD) >= 0)
@@ -187,7 +166,7 @@ public class ReplyRelay {
     if (!newFailures.isEmpty()) {
       LOG.warn(
           "Cannot send the reply to %s to %s; retrying: %s"
-              .formatted(newFailures.get(0).requestDescription(), destination, failure));
+              .formatted(newFailures.getFirst().requestDescription(), destination, failure));
       replies.recordFailure(newFailures, failure);
     }
     List<Reply> expiredReplies =
@@ -201,7 +180,7 @@ public class ReplyRelay {
             LOG.warn(
                 "Gave up the reply to %s: %s takes nothing. Its sender gets it by repeating the request"
                     .formatted(reply.requestDescription(), destination)));
-    Duration backoff = backoff(group.get(0));
+    Duration backoff = backoff(group.getFirst());
     skippedDestinations.add(destination, backoff.multipliedBy(2).plus(INTERVAL));
     replies.postpone(group, backoff);
   }

@@ -52,7 +52,6 @@ public class ReplyingInbox {
 
   @Inject private IdempotentReceiver receiver;
   @Inject private Replies replies;
-  @Inject private UnreadReplies unreadReplies;
   @Inject @Any private Instance<QueueReader> readers;
   @Resource private ManagedScheduledExecutorService timer;
 
@@ -67,7 +66,7 @@ public class ReplyingInbox {
 
   @PostConstruct
   void initialize() {
-    directReplies = new DirectReplies(timer, unreadReplies);
+    directReplies = new DirectReplies(timer);
     Destinations names = Destinations.configured();
     names.topic().ifPresent(ownDestinations::add);
     for (QueueReader reader : readers) {
@@ -167,7 +166,7 @@ public class ReplyingInbox {
       rejection(message, e.failure()).ifPresent(problem -> sendRejection(message, problem));
       throw e;
     }
-    owedReply.get().ifPresent(reply -> directReplies.send(reply.address(), reply.messages()));
+    owedReply.get().ifPresent(reply -> directReplies.send(reply.message()));
   }
 
   private Optional<Reply> resend(Delivery delivery, Optional<Reply> stored, ReplyAddress to) {
@@ -250,11 +249,10 @@ public class ReplyingInbox {
       storeRejection(delivery, replyTo, e.problem());
       return;
     }
-    CommandResult result = effect.apply(command);
-    if (result instanceof CommandResult.Done done) {
-      replies.add(delivery, replyTo, done.status(), done.body().toString());
-    } else {
-      storeRejection(delivery, replyTo, ((CommandResult.Rejected) result).problem());
+    switch (effect.apply(command)) {
+      case CommandResult.Done(int status, JsonObject body) ->
+          replies.add(delivery, replyTo, status, body.toString());
+      case CommandResult.Rejected(Problem problem) -> storeRejection(delivery, replyTo, problem);
     }
   }
 

@@ -20,7 +20,9 @@ import static org.justonce.setting.Rule.matching;
 import static org.justonce.setting.Rule.number;
 import static org.justonce.setting.Rule.oneOf;
 
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
@@ -135,7 +137,12 @@ public enum Setting {
   STOCK_QUEUE("justonce.messages.stock-movements-queue", "justonce.stock-movements", TEXT),
   REPLY_GIVE_UP_AFTER("justonce.messages.reply-give-up-after", "P1D", duration("PT0S")),
   CORRELATE_BY(
-      "justonce.messages.correlate-by", "auto", oneOf("auto", "messageId", "JMSMessageID", "both")),
+      "justonce.messages.correlate-by",
+      "JMSMessageID",
+      oneOf("JMSMessageID", "messageId"),
+      new Removed(
+          "auto|both",
+          "a request gets one reply. Set it to the id that your senders wait for: JMSMessageID or messageId")),
   DEAD_LETTER_QUEUE("justonce.messages.dead-letter-queue", "DLQ", TEXT),
   /** The JNDI name of a connection factory for polling queues without message-driven beans. */
   PULL_FACTORY("justonce.messages.pull-factory", null, TEXT),
@@ -151,10 +158,6 @@ public enum Setting {
   OUTBOX_BATCH("justonce.outbox.batch", "200", atLeast(1)),
   OUTBOX_TRANSACTED_FACTORY("justonce.outbox.transacted-factory", null, TEXT),
   OUTBOX_RETENTION("justonce.outbox.retention", "P7D", RETENTION),
-
-  // obsolete settings, which are accepted and ignored
-  OUTBOX_ASYNC_FACTORY("justonce.outbox.async-factory", null, TEXT),
-  OUTBOX_SENDERS("justonce.outbox.senders", null, TEXT),
 
   // idempotency keys
   KEY_HEADERS("justonce.idempotency.header-names", "Idempotency-Key", HEADER_NAMES),
@@ -262,14 +265,30 @@ public enum Setting {
   /** Stands for the name of a provider or route in a key. */
   private static final String NAME_PLACEHOLDER = "<name>";
 
+  /**
+   * Values that are gone, and without which results would silently change. They stop the start. If
+   * the whole setting is gone, its constant stays, with the pattern {@code .*}. A setting that had
+   * no effect needs no constant: it is just unknown.
+   *
+   * @param pattern a regular expression for the values
+   * @param step what the operator must do
+   */
+  private record Removed(String pattern, String step) {}
+
   private final String key;
   private final String defaultValue;
   private final Rule rule;
+  private final Removed removed;
 
   Setting(String key, String defaultValue, Rule rule) {
+    this(key, defaultValue, rule, null);
+  }
+
+  Setting(String key, String defaultValue, Rule rule, Removed removed) {
     this.key = key;
     this.defaultValue = defaultValue;
     this.rule = rule;
+    this.removed = removed;
   }
 
   private static String ofProvider(String suffix) {
@@ -286,6 +305,30 @@ public enum Setting {
         .filter(setting -> variable.matches(setting.variablePattern()))
         // The longest key wins: a route's _AUTH_URL variable also matches its .url setting.
         .max(Comparator.comparingInt(setting -> setting.key.length()));
+  }
+
+  /**
+   * Returns an error message for each removed setting or value, also if nothing reads the setting.
+   *
+   * @param names of all that is configured, as keys or as environment variables
+   * @param values by key or variable; a key gives the value that takes effect
+   */
+  public static List<String> removedAmong(
+      Iterable<String> names, Function<String, Optional<String>> values) {
+    List<String> errors = new ArrayList<>();
+    for (String name : names) {
+      Optional.of(CheckSettings.variable(name))
+          .filter(variable -> variable.startsWith("JUSTONCE_"))
+          .flatMap(Setting::ofVariable)
+          .filter(setting -> setting.removed != null)
+          .flatMap(
+              setting -> {
+                String key = setting.key.contains(NAME_PLACEHOLDER) ? name : setting.key;
+                return values.apply(key).flatMap(value -> setting.removal(key, value));
+              })
+          .ifPresent(errors::add);
+    }
+    return errors;
   }
 
   private String variablePattern() {
@@ -311,6 +354,23 @@ public enum Setting {
   }
 
   /**
+   * Returns an error message if the value is invalid or removed.
+   *
+   * @param name the key or variable, with which the message begins
+   */
+  public Optional<String> validate(String name, String value) {
+    return removal(name, value).or(() -> rule.validate(name, value));
+  }
+
+  private Optional<String> removal(String name, String value) {
+    if (removed == null || !value.strip().matches(removed.pattern())) {
+      return Optional.empty();
+    }
+    String actual = rule.isSecret() ? "has a value that" : "is '" + value + "', which";
+    return Optional.of(name + " " + actual + " was removed: " + removed.step());
+  }
+
+  /**
    * Returns the configured value, or else the default.
    *
    * @throws IllegalArgumentException if the value is invalid; the message names the setting
@@ -323,7 +383,7 @@ public enum Setting {
   public String read(Function<String, Optional<String>> values, String name) {
     String fullKey = key(name);
     Optional<String> configuredValue = values.apply(fullKey).map(String::strip);
-    Optional<String> error = configuredValue.flatMap(value -> rule.validate(fullKey, value));
+    Optional<String> error = configuredValue.flatMap(value -> validate(fullKey, value));
     if (error.isPresent()) {
       throw new IllegalArgumentException(error.get());
     }

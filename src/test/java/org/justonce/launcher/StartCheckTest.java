@@ -9,6 +9,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.stream.Stream;
@@ -46,9 +47,21 @@ class StartCheckTest {
         .isEqualTo(kinds);
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"outbox.async-factory", "outbox.transacted-factory"})
-  void anEmptyConnectionFactorySettingIsPassedOnUnlikeOtherEmptySettings(String name) {
+  @Test
+  void aRemovedValueStopsTheStartAsAVariableAndAsASystemProperty() {
+    Properties options = new Properties();
+    options.setProperty("justonce.messages.correlate-by", "both");
+    for (Settings settings :
+        List.of(settings("messages.correlate-by", "both"), Settings.of(Map.of(), options))) {
+      assertThatThrownBy(() -> StartCheck.verify(settings))
+          .hasMessageContainingAll(
+              "JUSTONCE_MESSAGES_CORRELATE_BY is 'both', which was removed", "Set it to");
+    }
+  }
+
+  @Test
+  void anEmptyConnectionFactorySettingIsPassedOnUnlikeOtherEmptySettings() {
+    String name = "outbox.transacted-factory";
     Settings settings = settings(name, "", "outbox.topic", "");
 
     assertThat(SettingRules.errors(settings)).isEmpty();

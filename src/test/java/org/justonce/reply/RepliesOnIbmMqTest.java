@@ -17,7 +17,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.messaging.IbmMq;
-import org.justonce.messaging.OutgoingMessage;
 import org.justonce.messaging.UnusableMessageException;
 import org.justonce.platform.CallContext;
 
@@ -29,7 +28,7 @@ class RepliesOnIbmMqTest {
 
   private ReplyAddress replyAddress() throws JMSException, ReflectiveOperationException {
     return ReplyAddress.of(
-            IbmMq.receive(descriptor, new byte[] {'{', '}'}), OWN_DESTINATIONS, "auto")
+            IbmMq.receive(descriptor, new byte[] {'{', '}'}), OWN_DESTINATIONS, "JMSMessageID")
         .orElseThrow();
   }
 
@@ -39,7 +38,7 @@ class RepliesOnIbmMqTest {
     request.clearProperties();
     request.setStringProperty("justonceSender", "acme");
     request.setJMSReplyTo(new MQQueue(uri));
-    return ReplyAddress.of(request, OWN_DESTINATIONS, "auto").orElseThrow();
+    return ReplyAddress.of(request, OWN_DESTINATIONS, "JMSMessageID").orElseThrow();
   }
 
   private IbmMq.WireMessage sendReply(int status, String body)
@@ -47,7 +46,8 @@ class RepliesOnIbmMqTest {
     descriptor.setReplyToQ("PARTNER.REPLIES");
     descriptor.setReplyToQMgr("QM2");
     List<IbmMq.WireMessage> replies =
-        IbmMq.send(replyAddress().messages("1", status, body, CallContext.current().trace()));
+        IbmMq.send(
+            List.of(replyAddress().message("1", status, body, CallContext.current().trace())));
     assertThat(replies).hasSize(1);
     return replies.get(0);
   }
@@ -103,41 +103,15 @@ class RepliesOnIbmMqTest {
   void aSenderWithRfh2ReadsTheStatusInAProperty() throws Exception {
     IbmMq.WireMessage wire =
         IbmMq.send(
-                acmeReplyAddress("queue://QM1/answers.acme")
-                    .messages("1", 201, "{}", CallContext.current().trace()))
+                List.of(
+                    acmeReplyAddress("queue://QM1/answers.acme")
+                        .message("1", 201, "{}", CallContext.current().trace())))
             .get(0);
     byte[] data = new byte[wire.data().remaining()];
     wire.data().get(data);
     Message reply = IbmMq.receive(wire.descriptor(), data);
     assertThat(reply.getIntProperty("status")).isEqualTo(201);
     assertThat(reply.getBody(String.class)).isEqualTo("{}");
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "auto, answers.acme, 0, P-1 native",
-    "auto, answers.acme, 1, native",
-    "auto, AMQ.5F3A1B2C20001234, 0, P-1",
-    "auto, AMQ.5F3A1B2C20001234, 1, native",
-    "both, AMQ.5F3A1B2C20001234, 0, P-1 native",
-    "both, answers.acme, 1, native",
-    "messageId, answers.acme, 0, P-1",
-    "messageId, answers.acme, 1, P-1",
-    "JMSMessageID, answers.acme, 0, native",
-  })
-  void theSettingChoosesTheCorrelationIdOfARequestWithTwoIds(
-      String setting, String queue, long expiration, String ids) throws Exception {
-    Message request = IbmMq.receive(descriptor, new byte[] {'{', '}'});
-    request.clearProperties();
-    request.setStringProperty("messageId", "P-1");
-    request.setJMSExpiration(expiration);
-    request.setJMSReplyTo(new MQQueue(queue));
-    assertThat(
-            ReplyAddress.of(request, OWN_DESTINATIONS, setting)
-                .orElseThrow()
-                .messages("1", 201, "{}", CallContext.current().trace()))
-        .extracting(OutgoingMessage::correlationId)
-        .containsExactly(ids.replace("native", request.getJMSMessageID()).split(" ", -1));
   }
 
   @Test

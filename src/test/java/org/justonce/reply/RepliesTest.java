@@ -9,6 +9,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.justonce.messaging.Delivery;
 import org.justonce.messaging.TestedMessaging;
@@ -100,7 +101,7 @@ class RepliesTest {
         .satisfies(
             reply -> {
               assertThat(reply.address()).isEqualTo(ADDRESS);
-              assertThat(reply.messages().get(0).body()).isEqualTo(body);
+              assertThat(reply.message().body()).isEqualTo(body);
             });
     assertThat(claimOnAnotherNode()).isEmpty();
   }
@@ -118,9 +119,8 @@ class RepliesTest {
     return List.of(
         Correlation.by("padded\0\0"),
         Correlation.by("x".repeat(1_000)),
-        new Correlation("00ff80", true, null, null, null),
-        new Correlation("P-1", false, "ID:1", null, "P-1"),
-        new Correlation("P-1", false, null, "ID:1", "P-1"));
+        new Correlation("00ff80", true, null),
+        new Correlation("ID:1", false, "P-1"));
   }
 
   @ParameterizedTest
@@ -137,9 +137,7 @@ class RepliesTest {
   @Test
   void aCorrelationIdWrittenByAnEarlierReleaseReplacesTheStoredCorrelation() {
     storeReply(
-        Optional.of(
-            new ReplyAddress(
-                "answers.partner", false, new Correlation("00", true, null, null, null))),
+        Optional.of(new ReplyAddress("answers.partner", false, new Correlation("00", true, null))),
         "{}");
     transactions.commit(
         () ->
@@ -147,6 +145,53 @@ class RepliesTest {
                 "UPDATE reply SET correlation_id = 'P-1', asked = asked + 1 WHERE message_id = ?",
                 delivery.messageId()));
     assertThat(claim()).extracting(Reply::address).containsExactly(ADDRESS);
+  }
+
+  /** These are the forms that release 1.3.0 stores. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {"id":"P-1","bytes":false,"secondId":"ID:1","otherId":null,"messageId":"P-1"} | ID:1
+          {"id":"P-1","bytes":false,"secondId":null,"otherId":"ID:1","messageId":"P-1"} | ID:1
+          {"id":"ID:1","bytes":false,"secondId":null,"otherId":"P-1","messageId":"P-1"} | ID:1
+          {"id":"P-1","bytes":false,"secondId":null,"otherId":null,"messageId":"P-1"}   | P-1
+          {"id":"C-1","bytes":false,"secondId":null,"otherId":null,"messageId":"P-1"}   | C-1
+          """)
+  void aStoredReplyIsSentUnderTheIdThatItsRequestChoseOrElseUnderTheJmsMessageId(
+      String stored, String correlationId) {
+    storeReply(Optional.of(ADDRESS), "{}");
+    transactions.commit(
+        () ->
+            transactions.database.execute(
+                "UPDATE reply SET correlation = ? WHERE message_id = ?",
+                stored,
+                delivery.messageId()));
+
+    assertThat(claim())
+        .extracting(reply -> reply.message().correlationId())
+        .containsExactly(correlationId);
+  }
+
+  /** Release 1.3.0 needs these fields, and reads them only if the two counts are equal. */
+  @Test
+  void theCorrelationIsStoredInTheFormThatOtherNodesRead() {
+    SqlQuery<String> correlation =
+        new SqlQuery<>(
+            "SELECT correlation FROM reply WHERE message_id = ? AND correlation_asked = asked",
+            row -> row.getString(1));
+    storeReply(Optional.of(ADDRESS), "{}");
+    assertThat(
+            transactions.commit(
+                () -> transactions.database.read(correlation, delivery.messageId())))
+        .containsExactly("{\"id\":\"P-1\",\"bytes\":false,\"messageId\":null}");
+
+    repeatRequest(new ReplyAddress("answers.partner", false, new Correlation("00", true, "P-1")));
+    assertThat(
+            transactions.commit(
+                () -> transactions.database.read(correlation, delivery.messageId())))
+        .containsExactly("{\"id\":\"00\",\"bytes\":true,\"messageId\":\"P-1\"}");
   }
 
   @Test

@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -26,8 +27,7 @@ import org.justonce.it.rig.ProductSources;
 /** Tests the table of settings, and that the manual, the libraries and the server agree with it. */
 class SettingTest {
 
-  private static final Set<Setting> UNDOCUMENTED =
-      Set.of(Setting.OUTBOX_ASYNC_FACTORY, Setting.OUTBOX_SENDERS, Setting.EFFECTS_IN_TRANSACTIONS);
+  private static final Set<Setting> UNDOCUMENTED = Set.of(Setting.EFFECTS_IN_TRANSACTIONS);
 
   private final Map<String, Setting> byKey =
       Stream.of(Setting.values()).collect(Collectors.toMap(Setting::key, setting -> setting));
@@ -75,6 +75,35 @@ class SettingTest {
     assertThatThrownBy(() -> setting.read(key -> Optional.of(invalidValue)))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageStartingWith(setting.key() + " is '" + invalidValue + "', but must be ");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "justonce.messages.correlate-by, both",
+    "JUSTONCE_MESSAGES_CORRELATE_BY, auto",
+    "justonce_messages_correlate_by, both"
+  })
+  void aRemovedValueIsFoundInAnySpellingAndItsErrorNamesTheStep(String name, String value) {
+    Function<String, Optional<String>> values =
+        key -> Optional.of(value).filter(_ -> key.equals(Setting.CORRELATE_BY.key()));
+    String error =
+        "justonce.messages.correlate-by is '%s', which was removed: a request gets one reply. Set it to the id that your senders wait for: JMSMessageID or messageId"
+            .formatted(value);
+
+    assertThat(Setting.removedAmong(List.of("PATH", "justonce.db.host", name), values))
+        .containsExactly(error);
+    assertThatThrownBy(() -> Setting.CORRELATE_BY.read(values)).hasMessage(error);
+  }
+
+  @Test
+  void aRemovedValueThatIsOverriddenStopsNothing() {
+    Map<String, String> values =
+        Map.of(
+            "JUSTONCE_MESSAGES_CORRELATE_BY", "both",
+            "justonce.messages.correlate-by", "messageId");
+
+    assertThat(Setting.removedAmong(values.keySet(), key -> Optional.ofNullable(values.get(key))))
+        .isEmpty();
   }
 
   /** A cell of the manual may have more text after the default or the limits. */

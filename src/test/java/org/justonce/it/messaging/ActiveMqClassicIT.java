@@ -251,6 +251,7 @@ class ActiveMqClassicIT implements RequestReplyContract {
     String id = UUID.randomUUID().toString();
     jms.createProducer()
         .setProperty("messageId", id)
+        .setProperty("correlateBy", "messageId")
         .setJMSReplyTo(replyQueue)
         .send(jms.createQueue(ORDER_QUEUE), ORDER_TEMPLATE.formatted(id));
     return id;

@@ -23,7 +23,7 @@ import org.justonce.it.rig.TestBed;
 @OwnServers
 @Tag("proof")
 @Tag("not-per-server")
-class ClientsOfArtemisIT extends BrokerFaultsContract implements UnreadRepliesContract {
+class ClientsOfArtemisIT extends BrokerFaultsContract implements RequestReplyContract {
   ClientsOfArtemisIT(TestBed bed) {
     super(bed, "clients", BrokerProcess.start());
     brokerAdmin.giveUpSoon(PaymentQueue.RESULTS); // Dead-letters a message after two deliveries.
@@ -37,39 +37,6 @@ class ClientsOfArtemisIT extends BrokerFaultsContract implements UnreadRepliesCo
   @Override
   public ConnectionFactory broker(String user) {
     return ThirdPartyClients.withCredentials(new ActiveMQConnectionFactory(broker.url()), user);
-  }
-
-  /** The example configurations of earlier releases let the server only send to reply queues. */
-  @Test
-  void aReplyStaysInAQueueThatTheServerMayNotReadAndTheLogNamesTheSetting() throws JMSException {
-    Requester sender = newOrderSender();
-    String queue = "answers." + sender.id();
-    String partnerRole = "order-partners";
-    brokerAdmin.call(
-        "broker",
-        "addSecuritySettings",
-        queue,
-        "justonce",
-        partnerRole,
-        partnerRole,
-        "",
-        "",
-        "",
-        "",
-        partnerRole,
-        partnerRole,
-        "");
-
-    String jmsMessageId = sendRequestWithTimeToLive(sender, id);
-
-    await()
-        .untilAsserted(
-            () ->
-                assertThat(app.server().log())
-                    .containsPattern(
-                        queue + ".*browse and consume.*justonce.messages.correlate-by"));
-    assertThat(sender.nextReply().getJMSCorrelationID()).isEqualTo(jmsMessageId);
-    sender.assertNoMoreReplies();
   }
 
   @Test

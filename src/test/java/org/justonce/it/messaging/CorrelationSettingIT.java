@@ -1,46 +1,56 @@
 package org.justonce.it.messaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Map;
+import jakarta.jms.ConnectionFactory;
+import jakarta.jms.JMSException;
+import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.justonce.it.messaging.PlainSender.RequestIds;
 import org.justonce.it.rig.AppServer;
 import org.justonce.it.rig.OwnServers;
-import org.justonce.it.rig.RecordedResults;
 import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/**
- * Tests that the setting {@code correlate-by} gives JMS replies the correlation ids of an earlier
- * release. The recordings "schema-39" and "schema-55" are those of versions 1.0.0 and 1.1.0.
- */
+/** Tests the setting {@code correlate-by} on a server that runs without the launcher. */
 @OwnServers
 @Tag("proof")
 @Tag("not-per-server")
 @ExtendWith(TestBedExtension.class)
 class CorrelationSettingIT {
-  @ParameterizedTest
-  @CsvSource({"schema-39, messageId", "schema-55, both"})
-  void theSettingReproducesTheRecordedResultsOfARelease(
-      String release, String correlateBy, TestBed bed, @TempDir Path folder) throws Exception {
-    String recordingName = ReleasedSendersIT.RECORDING_NAME;
-    Path recording = Path.of(release, "programs", recordingName + ".txt");
-    Files.createDirectories(folder.resolve(recording).getParent());
-    Files.copy(
-        RecordedResults.of(release, recordingName).folder().resolve(recording),
-        folder.resolve(recording));
-    Map<String, String> recorded = new RecordedResults(folder, release, recordingName).expected();
-    String name = "senders_" + release.replace('-', '_');
-    ServerSetup setup = ServerSetup.postgres(name, bed.testArchive(), bed.postgres().create(name));
-    try (AppServer server = bed.start(setup.with("justonce.messages.correlate-by", correlateBy))) {
-      assertThat(ReleasedSendersIT.runSenders(server, release, recorded)).isEqualTo(recorded);
+  private static ServerSetup setup(TestBed bed, String name, String correlateBy) {
+    return ServerSetup.postgres(name, bed.testArchive(), bed.postgres().create(name))
+        .with("justonce.messages.correlate-by", correlateBy);
+  }
+
+  @Test
+  void theSettingChoosesTheIdOnlyForRequestsThatChooseNone(TestBed bed) throws JMSException {
+    try (AppServer server = bed.start(setup(bed, "by_message_id", "messageId"));
+        ActiveMQConnectionFactory client =
+            new ActiveMQConnectionFactory(server.setup().brokerUrl())) {
+      ConnectionFactory broker = ThirdPartyClients.withCredentials(client, ServerSetup.BROKER_USER);
+
+      assertThat(new PlainSender(RequestIds.MESSAGE_ID, false, true).run(broker))
+          .containsExactly("201 by messageId", "422 by messageId", "201 by messageId");
+      assertThat(new PlainSender(RequestIds.CORRELATE_BY_JMS_ID, true, false).run(broker))
+          .containsExactly("201 by JMSMessageID", "422 by JMSMessageID", "201 by JMSMessageID");
+    }
+  }
+
+  @Test
+  void aRemovedValueStopsTheStartAndNamesTheStep(TestBed bed) {
+    try (AppServer server = bed.launch(setup(bed, "by_both", "both"))) {
+      await("the failed start")
+          .atMost(AppServer.START)
+          .until(() -> server.log().matches("(?s).*CWWKZ000[1-4][IEW].*"));
+
+      assertThat(server.log())
+          .contains("justonce.messages.correlate-by is 'both', which was removed", "Set it to")
+          .doesNotContain("CWWKZ0001I"); // Open Liberty's "application started"
     }
   }
 }

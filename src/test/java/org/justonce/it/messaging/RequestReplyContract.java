@@ -4,15 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.justonce.platform.SharedJson.JSON;
 
+import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Queue;
+import jakarta.jms.QueueRequestor;
+import jakarta.jms.QueueSession;
+import jakarta.jms.Session;
 import jakarta.json.JsonObject;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -27,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.it.messaging.PlainSender.RequestIds;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.BrokerUsers;
 import org.justonce.it.rig.PaymentQueue;
@@ -153,21 +159,36 @@ interface RequestReplyContract {
   @Test
   @Timeout(value = 3, unit = TimeUnit.MINUTES)
   default void aQueueRequestorGetsTheReplyToEachOfItsRequests() throws JMSException {
-    assertThat(ReleasedSenders.sendWithQueueRequestor(broker(BrokerUsers.PARTNER)))
-        .isEqualTo(PlainSender.EXPECTED_REPLIES);
+    try (Connection connection = broker(BrokerUsers.PARTNER).createConnection()) {
+      connection.start();
+      QueueSession session =
+          (QueueSession) connection.createSession(false, Session.AUTO_ACKNOWLEDGE);
+      QueueRequestor requestor = new QueueRequestor(session, session.createQueue(ORDER_QUEUE));
+      List<String> replies = new ArrayList<>();
+      for (String id : PlainSender.newMessageIds()) {
+        replies.add(summary(requestor.request(PlainSender.request(session, id))));
+      }
+      assertThat(replies).containsExactly("201", "422 unknown-sku", "201");
+    }
   }
 
-  @Test
-  default void aReplyByMessageIdPrecedesAnExpiringCopyByJmsMessageId() throws JMSException {
-    Requester partner = newOrderSender();
-    Message request = partner.send(partner.orderJson(1), any -> {});
-    Message reply = partner.nextReply();
-    assertThat(reply.getJMSCorrelationID()).isEqualTo(partner.id());
-    assertThat(reply.getJMSExpiration()).isZero();
-    Message other = partner.nextReply();
-    assertThat(other.getJMSCorrelationID()).isEqualTo(request.getJMSMessageID());
-    assertThat(other.getJMSExpiration()).isPositive();
-    partner.assertNoMoreReplies();
+  /** Without a {@code messageId}, a repeated order is recognised by its reference, and gets 200. */
+  @ParameterizedTest
+  @CsvSource({
+    "NO_ID, false, false, JMSMessageID, 200",
+    "MESSAGE_ID, false, false, JMSMessageID, 201",
+    "MESSAGE_ID, false, true, JMSMessageID, 201",
+    "MESSAGE_ID, true, false, JMSMessageID, 201",
+    "MESSAGE_ID, true, true, JMSMessageID, 201",
+    "CORRELATION_ID, false, true, JMSCorrelationID, 201",
+    "CORRELATE_BY_MESSAGE_ID, false, true, messageId, 201",
+    "CORRELATE_BY_JMS_ID, true, false, JMSMessageID, 201"
+  })
+  default void eachRequestGetsOneReplyWhateverItsQueueAndExpiry(
+      RequestIds ids, boolean isTemporary, boolean expires, String idName, int repeatedStatus)
+      throws JMSException {
+    assertThat(new PlainSender(ids, isTemporary, expires).run(broker(BrokerUsers.PARTNER)))
+        .containsExactly("201 by " + idName, "422 by " + idName, repeatedStatus + " by " + idName);
   }
 
   @ParameterizedTest
@@ -260,7 +281,11 @@ interface RequestReplyContract {
   default void anOverlongMessageIdGetsARejectionCorrelatedByThatId() throws JMSException {
     Requester partner = newOrderSender();
     partner.send(
-        partner.orderJson(1), outgoing -> outgoing.setStringProperty("messageId", "x".repeat(300)));
+        partner.orderJson(1),
+        outgoing -> {
+          outgoing.setStringProperty("messageId", "x".repeat(300));
+          outgoing.setStringProperty("correlateBy", "messageId");
+        });
     assertThat(summary(partner.nextReply("x".repeat(300)))).isEqualTo("400 malformed-request");
   }
 
@@ -316,14 +341,15 @@ interface RequestReplyContract {
     Requester partner = newOrderSender();
     String largestAllowedBody =
         partner.orderJson(1) + " ".repeat((1 << 20) - partner.orderJson(1).length());
-    partner.send(
-        largestAllowedBody + " ",
-        outgoing -> outgoing.setStringProperty("messageId", "long-" + partner.id()));
-    assertThat(summary(partner.nextReply("long-" + partner.id())))
+    Message oversized =
+        partner.send(
+            largestAllowedBody + " ",
+            outgoing -> outgoing.setStringProperty("messageId", "long-" + partner.id()));
+    assertThat(summary(partner.nextReply(oversized.getJMSMessageID())))
         .isEqualTo("413 payload-too-large");
     assertThat(orderCount(partner)).isZero();
-    partner.send(largestAllowedBody, any -> {});
-    assertThat(summary(partner.nextReply(partner.id()))).isEqualTo("201");
+    Message largest = partner.send(largestAllowedBody, any -> {});
+    assertThat(summary(partner.nextReply(largest.getJMSMessageID()))).isEqualTo("201");
     String order = site().acme().newOrder();
     Requester paymentSender = requester(BrokerUsers.GATEWAY, PaymentQueue.RESULTS);
     paymentSender.send(Settlement.of(order).asEvent() + " ".repeat(2_000_000), any -> {});

@@ -26,7 +26,7 @@ import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
 
 /** Tests orders and stock movements that partners send by JMS. */
-class RequestsByMessageIT implements UnreadRepliesContract {
+class RequestsByMessageIT implements RequestReplyContract {
 
   private static final String ORDERS = "justonce.orders";
   private static final String MOVEMENTS = "justonce.stock-movements";
