@@ -54,6 +54,8 @@ class SettingsCheckCommandTest {
         "payment.providers.a.webhook-secrets hush | 78 | settings: JUSTONCE_PAYMENT_PROVIDERS_A_WEBHOOK_SECRETS",
         "gateway.routes.shop.secret hush | 1 | gateway: justonce.gateway.routes.shop.url must be set",
         "gateway.redis.url redis://:hush@127.0.0.1:1 | 1 | gateway: justonce.gateway.store must be set",
+        "messages.correlate-by both | 78 | settings: JUSTONCE_MESSAGES_CORRELATE_BY is 'both', which was removed",
+        "payment.providers.stripe.api-key sk_hush payment.providers.stripe.webhook-secrets whsec_hush payment.providers.stripe.account acct_1 | 1 | provider stripe: justonce.payment.providers.stripe.open-on must be set",
         "db.kind mysql | 78 | settings: JUSTONCE_DB_KIND is 'mysql'",
         "db.port 1 | 78 | settings: JUSTONCE_DB_PASSWORD is not set",
         "db.port x db.password hush | 78 | settings: JUSTONCE_DB_PORT is 'x'",
@@ -113,6 +115,12 @@ class SettingsCheckCommandTest {
   @Test
   void aMisspeltVariableIsOnlyAWarning() {
     assertThat(check("db.hots", "a").passed()).contains("warning  settings: JUSTONCE_DB_HOTS");
+  }
+
+  @Test
+  void aRemovedSettingThatHadNoEffectIsOnlyAWarning() {
+    assertThat(check("outbox.senders", "4", "outbox.async-factory", "jms/a").passed())
+        .contains("JUSTONCE_OUTBOX_SENDERS is unknown", "JUSTONCE_OUTBOX_ASYNC_FACTORY is unknown");
   }
 
   @Test

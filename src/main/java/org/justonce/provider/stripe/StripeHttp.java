@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Supplier;
 import org.justonce.outbound.OutboundRequest;
 import org.justonce.outbound.OutboundResponse;
 import org.justonce.platform.StrictJson;
@@ -40,14 +39,14 @@ final class StripeHttp extends HttpClient {
 
   private final ProviderHttp http;
   private final ProviderSettings provider;
-  private final Supplier<List<OpenOn>> accountsToTry;
+  private final List<OpenOn> searchOrder;
 
   /** The accounts to try, in order, are the API key's own, a Stripe Connect account, or both. */
-  StripeHttp(ProviderHttp http, ProviderSettings provider, Supplier<List<OpenOn>> accountsToTry) {
+  StripeHttp(ProviderHttp http, ProviderSettings provider, List<OpenOn> searchOrder) {
     super();
     this.http = http;
     this.provider = provider;
-    this.accountsToTry = accountsToTry;
+    this.searchOrder = searchOrder;
   }
 
   /** When there is no response, the cause of the exception says why. */
@@ -75,13 +74,12 @@ final class StripeHttp extends HttpClient {
   /** An object counts as missing only if neither Stripe Connect account has it. */
   private OutboundResponse send(OutboundRequest request)
       throws IOException, TimeoutException, InterruptedException {
-    List<OpenOn> searchOrder = accountsToTry.get();
-    OutboundResponse first = sendTo(searchOrder.get(0), request);
+    OutboundResponse first = sendTo(searchOrder.getFirst(), request);
     boolean mayBeElsewhere = isMissing(first) || first.statusCode() == FORBIDDEN;
     if (searchOrder.size() == 1 || !mayBeElsewhere) {
       return first;
     }
-    OutboundResponse second = sendTo(searchOrder.get(1), request);
+    OutboundResponse second = sendTo(searchOrder.getLast(), request);
     return isMissing(second) ? first : second;
   }
 

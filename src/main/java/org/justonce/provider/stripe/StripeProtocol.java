@@ -95,10 +95,7 @@ public class StripeProtocol implements ProviderProtocol {
       validateSettings(provider);
       settings.put(provider.name(), provider);
       if (provider.apiKey().isPresent()) {
-        accounts.put(
-            provider.name(),
-            new StripeAccounts(
-                http, provider, () -> accountStore.lastOpenedPaymentId(provider.name())));
+        accounts.put(provider.name(), new StripeAccounts(http, provider));
       }
     }
   }

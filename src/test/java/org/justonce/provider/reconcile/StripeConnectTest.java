@@ -9,10 +9,7 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.justonce.platform.LoggedLines;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredInstant;
 import org.justonce.stripe.StripeApi;
@@ -40,10 +37,6 @@ class StripeConnectTest extends ShopFixture {
             shop.stripeApi,
             CONNECTED,
             shop.stripeApi.addConnectedAccount(CONNECTED_ACCOUNT_ID, connected));
-  }
-
-  private void restartWithAccountAutodetection() {
-    shop.restart(List.of("stripe"), Map.of("stripe.account", CONNECTED_ACCOUNT_ID));
   }
 
   private void restartWithPaymentsOn(String account) {
@@ -81,56 +74,20 @@ class StripeConnectTest extends ShopFixture {
   }
 
   @Test
-  void theFirstPaymentOpensOnTheConnectedAccount() {
-    restartWithAccountAutodetection();
-    assertThat(accountOfANewPayment()).isEqualTo(CONNECTED);
+  void startupFailsIfNeitherAccountIsChosen() {
+    assertThatThrownBy(
+            () -> shop.restart(List.of("stripe"), Map.of("stripe.account", CONNECTED_ACCOUNT_ID)))
+        .hasMessageContainingAll(
+            "stripe.open-on must be set", "platform, or account for " + CONNECTED_ACCOUNT_ID);
   }
 
   @ParameterizedTest
-  @CsvSource({"platform,true", "platform,false", "account,true", "account,false"})
-  void newPaymentsUseTheAccountOfTheLastPayment(String account, boolean hasExpired) {
-    String earlierSession = openSessionOn(otherThan(account), shop.placeOrder());
-    fakeAccounts.get(otherThan(account)).pay(earlierSession);
-    deliverAll();
-    openSessionOn(account, shop.placeOrder());
-    if (hasExpired) {
-      shop.advanceTime(3, Duration.ofHours(1));
-      assertThat(shop.services.queryStrings("SELECT provider_payment_id FROM payment_request"))
-          .isSubsetOf(earlierSession);
-    }
-    restartWithAccountAutodetection();
+  @ValueSource(strings = {PLATFORM, CONNECTED})
+  void newPaymentsOpenOnTheChosenAccountWhereverTheLastOneIs(String account) {
+    openSessionOn(otherThan(account), shop.placeOrder());
+    restartWithPaymentsOn(account);
 
     assertThat(accountOfANewPayment()).isEqualTo(account);
-    int before = shop.stripeApi.calls().size();
-    assertThat(accountOfANewPayment()).isEqualTo(account);
-    assertThat(shop.stripeApi.calls().stream().skip(before))
-        .noneMatch(call -> call.startsWith("GET"));
-  }
-
-  @Test
-  void aNodeThatStartedWithoutPaymentsUsesTheAccountThatAnotherNodeUsed() {
-    openSessionOn(PLATFORM, shop.placeOrder());
-    shop.backUpDatabase();
-    shop.clock.database.execute("DELETE FROM payment_request");
-    restartWithAccountAutodetection();
-    shop.advanceMinutes(3);
-    shop.restoreDatabase();
-
-    assertThat(accountOfANewPayment()).isEqualTo(PLATFORM);
-  }
-
-  @ParameterizedTest
-  @EnumSource(names = {"RESPONSE_LOST", "ERROR_BEFORE_EFFECT", "RATE_LIMITED"})
-  void noCheckoutOpensWhileTheLookupOfTheLastPaymentsAccountFails(Fault fault) {
-    openSessionOn(PLATFORM, shop.placeOrder());
-    restartWithAccountAutodetection();
-    String order = shop.placeOrder();
-    shop.stripeApi.injectFaults(call -> call.startsWith("GET") ? fault : Fault.NONE);
-    assertThatThrownBy(() -> shop.openPaymentPage(order)).isInstanceOf(ProblemException.class);
-    assertThat(apis.get(CONNECTED).calls()).isEmpty();
-
-    shop.stripeApi.injectFaults(call -> Fault.NONE);
-    assertThat(accountOf(shop.openPaymentPage(order).orElseThrow())).isEqualTo(PLATFORM);
   }
 
   @ParameterizedTest
@@ -140,7 +97,7 @@ class StripeConnectTest extends ShopFixture {
     String order = shop.placeOrder();
     apis.get(account).failNext(Fault.RESPONSE_LOST);
     assertThatThrownBy(() -> shop.openPaymentPage(order)).isInstanceOf(ProblemException.class);
-    restartWithAccountAutodetection();
+    restartWithPaymentsOn(account);
 
     String session = shop.openPaymentPage(order).orElseThrow();
 
@@ -151,10 +108,10 @@ class StripeConnectTest extends ShopFixture {
 
   @ParameterizedTest
   @ValueSource(strings = {PLATFORM, CONNECTED})
-  void eventsArePolledWhereTheLastPaymentIs(String account) {
+  void eventsArePolledOnTheChosenAccount(String account) {
     String order = shop.placeOrder();
     fakeAccounts.get(account).pay(openSessionOn(account, order));
-    restartWithAccountAutodetection();
+    restartWithPaymentsOn(account);
     shop.advanceMinutes(4);
 
     assertThat(amount(order, "paidMinor")).isEqualTo(TestedShop.ORDER_TOTAL);
@@ -167,26 +124,12 @@ class StripeConnectTest extends ShopFixture {
     String order = shop.placeOrder();
     fakeAccounts.get(account).pay(openSessionOn(account, order));
     deliverAll();
-    restartWithAccountAutodetection();
+    restartWithPaymentsOn(account);
     shop.refund(order, 400, null, null);
     shop.runJobs();
 
     assertThat(amount(order, "refundedMinor")).isEqualTo(400);
     assertThat(accountOfANewPayment()).isEqualTo(account);
-  }
-
-  @Test
-  void theLogSaysWhenARestrictedKeyDecidesTheAccount() throws ClassNotFoundException {
-    openSessionOn(PLATFORM, shop.placeOrder());
-    apis.get(PLATFORM).injectFaults(call -> Fault.FORBIDDEN);
-    try (LoggedLines log =
-        new LoggedLines(Class.forName("org.justonce.provider.stripe.StripeAccounts"))) {
-      restartWithAccountAutodetection();
-
-      assertThat(accountOfANewPayment()).isEqualTo(CONNECTED);
-      assertThat(log.messages())
-          .anyMatch(line -> line.contains("may not read the platform's payments"));
-    }
   }
 
   @Test

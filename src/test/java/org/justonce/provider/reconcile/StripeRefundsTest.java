@@ -222,7 +222,8 @@ class StripeRefundsTest extends StripeShopFixture {
   @ValueSource(booleans = {true, false})
   void aConnectedAccountIsNamedInEveryCallAndThePlatformsEarlierPaymentsAreStillRefunded(
       boolean isConnected) {
-    shop.reset(List.of("stripe"), Map.of("stripe.account", "acct_shop"));
+    shop.reset(
+        List.of("stripe"), Map.of("stripe.account", "acct_shop", "stripe.open-on", "account"));
     shop.stripeApi.requireAccountHeader("acct_shop");
     order = shop.placeOrder();
     String intent = shop.stripe.pay(shop.openPaymentPage(order).orElseThrow());
