@@ -103,13 +103,11 @@ final class StripeEvent {
   static WebhookResult read(JsonObject event, ProviderSettings provider) {
     StripeEvent translator = new StripeEvent(event, Map.of());
     WebhookResult translated = translator.translate();
-    return translated instanceof WebhookResult.Verified && !translator.belongsTo(provider)
-        ? translator.verified(
-            JSON.createObjectBuilder()
-                .add("type", PaymentEventReader.OF_OTHER_ACCOUNT)
-                .add("event", translator.stableFields())
-                .build())
-        : translated;
+    return switch (translated) {
+      case WebhookResult.Verified _ ->
+          translator.belongsTo(provider) ? translated : translator.eventOfOtherAccount();
+      case WebhookResult.Ignored _, WebhookResult.Rejected _ -> translated;
+    };
   }
 
   /** Translates an object from a lookup as if it had arrived in an event of this type. */
@@ -125,11 +123,11 @@ final class StripeEvent {
             .add("type", type)
             .add("data", JSON.createObjectBuilder().add("object", dataObject))
             .build();
-    if (new StripeEvent(event, extraFields).translate()
-        instanceof WebhookResult.Verified translated) {
-      return WebhookResult.Verified.ofLookup(translated.body());
-    }
-    throw new IllegalArgumentException("It names no order.");
+    return switch (new StripeEvent(event, extraFields).translate()) {
+      case WebhookResult.Verified translated -> WebhookResult.Verified.ofLookup(translated.body());
+      case WebhookResult.Ignored _, WebhookResult.Rejected _ ->
+          throw new IllegalArgumentException("It names no order.");
+    };
   }
 
   private boolean belongsTo(ProviderSettings provider) {
@@ -270,6 +268,14 @@ final class StripeEvent {
 
   private WebhookResult untranslatedEvent() {
     return verified(stableFields());
+  }
+
+  private WebhookResult eventOfOtherAccount() {
+    return verified(
+        JSON.createObjectBuilder()
+            .add("type", PaymentEventReader.OF_OTHER_ACCOUNT)
+            .add("event", stableFields())
+            .build());
   }
 
   private JsonObject stableFields() {

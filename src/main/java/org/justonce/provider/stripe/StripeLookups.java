@@ -37,7 +37,7 @@ final class StripeLookups implements ProviderLookups {
   /** Polls overlap by this time, because clocks differ and Stripe may list an event late. */
   private static final Duration POLL_OVERLAP = Duration.ofMinutes(5);
 
-  static final String SESSIONS = "/v1/checkout/sessions/";
+  private static final String SESSIONS = "/v1/checkout/sessions/";
   private static final String INTENTS = "/v1/payment_intents/";
 
   private final StripeAccounts accounts;
@@ -295,8 +295,9 @@ final class StripeLookups implements ProviderLookups {
             parts.length > 1 ? parts[2] : "");
     List<WebhookResult.Verified> events = new ArrayList<>();
     for (JsonObject item : StripeReader.items(page)) {
-      if (StripeEvent.read(item, provider) instanceof WebhookResult.Verified event) {
-        events.add(0, event);
+      switch (StripeEvent.read(item, provider)) {
+        case WebhookResult.Verified event -> events.addFirst(event);
+        case WebhookResult.Ignored _, WebhookResult.Rejected _ -> {}
       }
     }
     String after = StripeReader.nextCursor(page);
