@@ -28,7 +28,8 @@ record StripeDispute(Change change, long amount, String reason) {
           case "warning_needs_response", "warning_under_review" ->
               hasMoved ? Change.DISPUTED : Change.INQUIRY;
           case "warning_closed" -> hasMoved ? Change.DISPUTE_LOST : Change.INQUIRY;
-          case "needs_response", "under_review" -> Change.DISPUTED;
+          case "needs_response", "under_review", "appeal_needs_response", "appeal_under_review" ->
+              Change.DISPUTED;
           case "lost" -> Change.DISPUTE_LOST;
           case "won" -> Change.DISPUTE_WON;
           // A prevented dispute was blocked, or resolved by a refund, or resolved by a withdrawal.

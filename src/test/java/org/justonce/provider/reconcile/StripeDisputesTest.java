@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests disputes whose funds Stripe reinstates before the verdict. */
+/** Tests disputes that are appealed, or whose funds Stripe reinstates before the verdict. */
 @Tag("landing")
 class StripeDisputesTest extends StripeShopFixture {
 
@@ -85,6 +85,44 @@ class StripeDisputesTest extends StripeShopFixture {
     assertThat(disputeEvents())
         .containsExactly(
             "order.disputed", "order.dispute-won", "order.disputed", "order.dispute-lost");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, ORDER_TOTAL})
+  void aDisputeStaysOpenDuringAnAppealAndEndsWithItsVerdict(int wonMinor) {
+    String dispute = stripe.openDispute(pay());
+    for (String status : List.of("under_review", "appeal_needs_response", "appeal_under_review")) {
+      shop.clock.advance(Duration.ofSeconds(1));
+      stripe.updateDispute(dispute, status);
+      shop.deliverWebhooks();
+      assertDisputed(ORDER_TOTAL);
+    }
+    assertThat(shop.providerEventReasons()).as("events that need an operator").isEmpty();
+
+    stripe.closeDispute(dispute, wonMinor);
+    shop.deliverWebhooks();
+
+    assertDisputed(ORDER_TOTAL - wonMinor);
+    assertThat(disputeEvents())
+        .containsExactly(
+            "order.disputed", wonMinor == 0 ? "order.dispute-lost" : "order.dispute-won");
+  }
+
+  @Test
+  void aLostDisputeThatIsWonOnAppealReturnsItsMoney() {
+    String dispute = stripe.openDispute(pay());
+    stripe.closeDispute(dispute, 0);
+    shop.clock.advance(Duration.ofSeconds(1));
+    stripe.updateDispute(dispute, "appeal_under_review");
+    shop.deliverWebhooks();
+    assertDisputed(ORDER_TOTAL);
+
+    shop.clock.advance(Duration.ofSeconds(1));
+    stripe.closeDispute(dispute, ORDER_TOTAL);
+    shop.deliverWebhooks();
+
+    assertDisputed(0);
+    assertThat(shop.providerEventReasons()).as("events that need an operator").isEmpty();
   }
 
   /** The steps follow a reinstatement. A number is the verdict, with the amount that is won. */

@@ -168,6 +168,8 @@ class StripeProtocolTest {
     "under_review, -2400@1.2 550@1.1, disputed, 1500, fraudulent",
     "lost, -2400@1.2002 2380@1.1898 -2501@1.2503, dispute-lost, 2000, fraudulent",
     "won, -2000 2000 -2000, dispute-won, 2000, fraudulent",
+    "appeal_needs_response, -2000, disputed, 2000, fraudulent",
+    "appeal_under_review, -2000 2000 -2000, disputed, 2000, fraudulent",
     "warning_under_review, -2000, disputed, 2000, fraudulent",
     "warning_closed, -2000 2000, dispute-won, 2000, fraudulent"
   })
@@ -219,9 +221,30 @@ class StripeProtocolTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"de-AT, DE", "pt-br, PT_BR", "fr-CA, FR_CA", "en-US, EN", "ZH-Hant-TW, ZH", "sw,"})
+  @CsvSource({
+    "de-AT, DE",
+    "pt-br, PT_BR",
+    "fr-CA, FR_CA",
+    "en-US, EN",
+    "ZH-Hant-TW, ZH",
+    "he-IL, HE",
+    "sw,"
+  })
   void theClosestLanguageIsChosen(String languageTag, SessionCreateParams.Locale expected) {
     assertThat(StripeSession.locale(languageTag)).isEqualTo(expected);
+  }
+
+  @Test
+  void aProviderThatOpensNoPaymentsNeedsNoChoiceOfAccount() {
+    StripeProtocol withoutKey = newProtocol(Map.of("webhook-secrets", SECRET, "account", "acct_1"));
+    String body = EVENT.formatted("charge.succeeded", 1, "{}");
+
+    assertThat(
+            withoutKey.readWebhook(
+                "stripe",
+                _ -> List.of(sign(body, SECRET, Instant.now())),
+                body.getBytes(StandardCharsets.UTF_8)))
+        .isEqualTo(new WebhookResult.Ignored());
   }
 
   @ParameterizedTest
