@@ -163,7 +163,7 @@
     <!-- the version that the two above need; Arquillian's Liberty adapter would bring an older one -->
     <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId><version>2.22.0</version></dependency>
     <!-- Stripe's API and signatures, with a newer Gson than it declares. The major version selects the version of Stripe's API -->
-    <dependency><groupId>com.stripe</groupId><artifactId>stripe-java</artifactId><version>33.3.0</version></dependency>
+    <dependency><groupId>com.stripe</groupId><artifactId>stripe-java</artifactId><version>35.0.0</version></dependency>
     <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>2.15.0</version><scope>runtime</scope></dependency>
     <!-- for the gateway. Java's own HTTP client sends requests on connections that an HTTP/1.0 service has closed -->
     <dependency><groupId>org.apache.httpcomponents.client5</groupId><artifactId>httpclient5</artifactId><version>5.7</version></dependency>

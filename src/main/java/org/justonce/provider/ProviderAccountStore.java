@@ -7,7 +7,6 @@ import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
@@ -44,23 +43,6 @@ public class ProviderAccountStore {
           "SELECT COALESCE(MIN(begun_at), CURRENT_TIMESTAMP) FROM payment_attempt WHERE provider = ?",
           row -> row.getTimestamp(1).toInstant());
 
-  /**
-   * The id of a payment moves to the attempt's row when the attempt ends. Both tables are read
-   * backwards along their primary keys, which grow with time.
-   */
-  private static final SqlQuery<String> LAST_OPENED_PAYMENT_ID =
-      new SqlQuery<>(
-          """
-          SELECT * FROM (
-            SELECT provider_payment_id, opened_at FROM payment_request WHERE provider = ?
-            ORDER BY id DESC FETCH FIRST 1 ROWS ONLY) last_open
-          UNION ALL
-          SELECT * FROM (
-            SELECT provider_payment_id, begun_at FROM payment_attempt WHERE provider = ? AND provider_payment_id IS NOT NULL
-            ORDER BY order_id DESC, attempt DESC FETCH FIRST 1 ROWS ONLY) last_ended
-          ORDER BY 2 DESC""",
-          row -> row.getString(1));
-
   private Database database;
 
   /** For the container. */
@@ -73,11 +55,6 @@ public class ProviderAccountStore {
 
   public ProviderAccount findOrCreate(String provider) {
     return readOrInsert(provider);
-  }
-
-  /** The provider's id of the checkout session created last; empty if there is none. */
-  public Optional<String> lastOpenedPaymentId(String provider) {
-    return database.read(LAST_OPENED_PAYMENT_ID, provider, provider).stream().findFirst();
   }
 
   /** The id with which this installation tags its payments. Transaction: mandatory. */

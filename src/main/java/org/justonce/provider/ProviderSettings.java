@@ -29,7 +29,7 @@ import org.justonce.setting.Setting;
  * @param hasLookups whether a generic provider has the optional calls
  * @param pollInterval how often it is asked for what its webhooks may have missed
  * @param account the connected account at Stripe whose events are ours
- * @param openOn where new payments are opened; empty to follow the last payment
+ * @param openOn where new payments are opened; empty if it is not set
  */
 public record ProviderSettings(
     String name,

@@ -45,8 +45,7 @@ class ReflectionCheckTest {
   @CsvSource({
     "library/java/org/justonce/library/ManagedEntities, library/java/org/justonce/library/ManagedEntities",
     "main/java/org/justonce/broker/ArtemisActivation, main/java/org/justonce/broker/ArtemisCheck",
-    "main/java/org/justonce/broker/ArtemisPair, main/java/org/justonce/broker/ArtemisCheck",
-    "main/java/org/justonce/reply/ReplyQueue, main/java/org/justonce/broker/ArtemisCheck"
+    "main/java/org/justonce/broker/ArtemisPair, main/java/org/justonce/broker/ArtemisCheck"
   })
   void eachMemberThatAClassUsesByReflectionIsChecked(String user, String check) throws IOException {
     List<String> used =

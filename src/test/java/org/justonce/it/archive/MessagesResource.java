@@ -68,6 +68,8 @@ public class MessagesResource {
           replies == null ? jms.createTemporaryQueue() : jms.createQueue(replies));
       if (by.equals("text")) {
         request.setJMSCorrelationID(UUID.randomUUID().toString());
+      } else if (by.equals("messageId")) {
+        request.setStringProperty("correlateBy", by);
       } else if (by.equals("bytes")) {
         request.setJMSCorrelationIDAsBytes(
             ByteBuffer.allocate(10).putShort((short) 0xff).putLong(System.nanoTime()).array());

@@ -45,7 +45,7 @@ class NamesPromiseTest {
 
   private static final Pattern ROUTE_SETTING = Pattern.compile("\\bof \\+ \"([a-z-]+)\"");
 
-  /** Settings that are still accepted, although the sending modes that they tuned are gone. */
+  /** Settings that had no effect, and that a start therefore ignores as unknown. */
   private static final Set<String> OBSOLETE_SETTINGS =
       Set.of("justonce.outbox.async-factory", "justonce.outbox.senders");
 
