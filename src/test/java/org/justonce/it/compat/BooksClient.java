@@ -102,6 +102,11 @@ record BooksClient(OrdersClient orders) {
         .collect(Collectors.joining(",", "'shares':[", "]"));
   }
 
+  /** Returns the path at which an operator records a refund of the order's first payment. */
+  String paymentResolutionPath(String order) {
+    return Api.ADMIN_PAYMENTS + "/" + paymentOf(order) + "/resolution";
+  }
+
   /** Returns the first refund that was requested for the order. */
   JsonObject refundOf(String order) {
     return orders.adminItems("/orders/" + orders.id(order) + "/refunds").get(0);

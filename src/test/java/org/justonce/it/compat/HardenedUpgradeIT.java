@@ -62,7 +62,7 @@ class HardenedUpgradeIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"55, false", "55, true", "71, false", "71, true"})
+  @CsvSource({"55, false", "55, true", "71, false", "71, true", "84, false", "84, true"})
   void afterAnUpgradeAnOrderIsPaidRefundedAndJournaled(int schema, boolean byPsql, TestBed bed)
       throws IOException {
     String name = "hardened_" + schema + "_" + byPsql;

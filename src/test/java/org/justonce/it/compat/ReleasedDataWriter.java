@@ -32,13 +32,13 @@ import org.justonce.it.rig.WebhookSender;
 
 /**
  * Writes the {@link ReleasedData} snapshot of a release. It uses the server by API, webhook and
- * JMS, kills it during a payment request, and finally stops it with messages and events pending.
+ * JMS, kills it during a payment request, and finally kills it with messages and events pending.
  *
  * <p>No build runs this class. To add a release, run this command in the release's checkout, or
  * pass its WAR as {@code -Drelease.war}:
  *
  * <pre>
- * ./mvnw verify -Dit.test=ReleasedDataWriter -Drelease=schema-71
+ * ./mvnw verify -Dit.test=ReleasedDataWriter -Drelease=schema-84
  * </pre>
  */
 class ReleasedDataWriter {
@@ -104,6 +104,7 @@ class ReleasedDataWriter {
     data.database().withDataSource(rows -> Schema39Writer.addAccountant(new JdbcRows(rows)));
     data.database().withDataSource(rows -> Schema55Writer.prepare(new JdbcRows(rows)));
     data.database().withDataSource(rows -> Schema71Writer.addFinanceKeys(new JdbcRows(rows)));
+    data.database().withDataSource(rows -> Schema84Writer.addTreasurer(new JdbcRows(rows)));
     StripeServer stripe = bed.keep(new StripeServer());
 
     // Artemis rejects messages with this property, so new events stay in the outbox
@@ -127,9 +128,10 @@ class ReleasedDataWriter {
     holdsWriter.write();
     holdsWriter.writeStripeHold(stripe.ledger);
     schema55.write();
-    Schema71Writer schema71 =
-        new Schema71Writer(schema55, new BooksClient(namedOrders), recordedValues, pathsToRecord);
+    BooksClient books = new BooksClient(namedOrders);
+    Schema71Writer schema71 = new Schema71Writer(schema55, books, recordedValues, pathsToRecord);
     schema71.write();
+    new Schema84Writer(schema55, books, recordedValues, pathsToRecord).write();
     schema55.recordExpectedState();
     holdsWriter.leaveOutcomesUnknown();
     leaveWorkPending();
@@ -138,13 +140,16 @@ class ReleasedDataWriter {
     provider.stopResponding();
     schema30.leaveARefundUnanswered(new Api(server, shopApiKey), provider);
     schema71.leaveAnEntryUnposted();
-    server.stop();
+    // An orderly stop can take so long that the posting job runs once more.
+    server.kill();
     data.database()
         .withDataSource(rows -> Schema39Writer.assertSecretsAreEncrypted(new JdbcRows(rows)));
     data.database()
         .withDataSource(rows -> Schema55Writer.assertNewTablesHaveRows(new JdbcRows(rows)));
     data.database()
         .withDataSource(rows -> Schema71Writer.assertNewTablesHaveRows(new JdbcRows(rows)));
+    data.database()
+        .withDataSource(rows -> Schema84Writer.assertNewColumnsHaveValues(new JdbcRows(rows)));
     data.save(recordedValues.build());
   }
 

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -49,7 +50,11 @@ abstract class Schema71Contract extends Schema71CorrectionsContract {
   private final JsonValue findingsAtTheStart;
 
   Schema71Contract(TestBed bed, ReleasedData data, String name) {
-    super(bed, data, name, Schema71Contract::endWaitingTimes);
+    this(bed, data, name, _ -> {});
+  }
+
+  Schema71Contract(TestBed bed, ReleasedData data, String name, Consumer<Rows> beforeStart) {
+    super(bed, data, name, beforeStart.andThen(Schema71Contract::endWaitingTimes));
     correctedTotalsAtTheStart = orders.totals(Schema71Writer.PROVIDERS);
     findingsAtTheStart = orders.getAdminJson("/money/check").get("findings");
   }
@@ -62,7 +67,7 @@ abstract class Schema71Contract extends Schema71CorrectionsContract {
         WHERE owner IS NOT NULL OR failing_since IS NOT NULL""");
   }
 
-  private List<JsonObject> wholeJournal() {
+  List<JsonObject> wholeJournal() {
     return entriesOf(books.journalPages("", MAX_PAGE_SIZE));
   }
 

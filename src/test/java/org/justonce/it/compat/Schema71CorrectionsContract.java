@@ -68,7 +68,7 @@ abstract class Schema71CorrectionsContract extends Schema55Contract {
         .containsExactlyInAnyOrder(expected);
   }
 
-  private static boolean belongsTo(String scenario, JsonObject entry) {
+  static boolean belongsTo(String scenario, JsonObject entry) {
     return Stream.of("providerRef", "orderReference")
         .map(field -> entry.getString(field, ""))
         .anyMatch(reference -> reference.equals(scenario) || reference.startsWith(scenario + "."));
@@ -91,7 +91,7 @@ abstract class Schema71CorrectionsContract extends Schema55Contract {
                 .isEqualTo(expected));
   }
 
-  private void awaitBalance(String order, String expected) {
+  void awaitBalance(String order, String expected) {
     await(order).untilAsserted(() -> assertThat(books.balance(order)).isEqualTo(expected));
   }
 

@@ -8,7 +8,7 @@ import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
 /** Tests the upgrade from a PostgreSQL snapshot of the release with schema version 71. */
-@Tag("landing")
+@Tag("proof")
 @OwnServers
 @ExtendWith(TestBedExtension.class)
 @OnLibertyOnly("the embedded broker's folder")

@@ -117,7 +117,7 @@ record Schema71Writer(
         .as("the days of the journal; write again if it was noon in UTC")
         .isEqualTo(2);
     assertThat(rows.count("SELECT COUNT(*) FROM journal_entry WHERE entry_number IS NULL"))
-        .as("the unposted entries; write again if the posting job ran during the stop")
+        .as("the unposted entries; write again if the posting job ran just before the stop")
         .isEqualTo(1);
   }
 
