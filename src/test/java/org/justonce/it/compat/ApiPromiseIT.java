@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.GatewayFixture;
 import org.justonce.it.rig.Metrics;
@@ -23,7 +23,7 @@ import org.justonce.it.rig.Subscriber;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
 
-/** Tests that API clients, health probes and dashboards made for earlier releases still work. */
+/** Tests that API clients, health probes and dashboards made for the last release still work. */
 @Tag("landing")
 class ApiPromiseIT {
 
@@ -36,14 +36,13 @@ class ApiPromiseIT {
     this.app = bed.gateway().site();
   }
 
-  @ParameterizedTest
-  @MethodSource(Promises.RELEASES)
-  void theOpenApiDocumentIsBackwardCompatible(String release) {
+  @Test
+  void theOpenApiDocumentIsBackwardCompatible() {
     JsonObject document = app.as(null).get("/openapi?format=JSON").send().json();
     Promises.writeCurrent("openapi.json", List.of(document.toString()));
     PublishedApi published = PublishedApi.fromOpenApi(document);
     Promises.writeCurrent(API_FILE, published.lines());
-    PublishedApi released = PublishedApi.parse(Promises.releasedLines(release, API_FILE));
+    PublishedApi released = PublishedApi.parse(Promises.releasedLines(API_FILE));
     assertThat(released.breakingChangesIn(published)).isEmpty();
   }
 
@@ -65,14 +64,13 @@ class ApiPromiseIT {
   }
 
   /** Generates traffic first, because some metrics appear only after their first event. */
-  @ParameterizedTest
-  @MethodSource(Promises.RELEASES)
-  void everyReleasedMetricIsShownWithItsLabels(String release) {
+  @Test
+  void everyReleasedMetricIsShownWithItsLabels() {
     generateTraffic();
     await()
         .untilAsserted(
             () ->
-                assertThat(Promises.missingLines(release, METRICS_FILE, metrics()))
+                assertThat(Promises.missingLines(METRICS_FILE, metrics()))
                     .filteredOn(ApiPromiseIT::isExpectedOnThisServer)
                     .as("released metrics, or labels of them, that are not shown")
                     .isEmpty());

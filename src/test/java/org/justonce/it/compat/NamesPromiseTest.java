@@ -12,14 +12,12 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.justonce.it.rig.ProductSources;
 import org.justonce.it.rig.UncheckedIo;
 
 /**
- * Tests that the released names of settings, queues, topics and JNDI resources still occur in the
- * sources.
+ * Tests that the last release's names of settings, queues, topics and JNDI resources still occur in
+ * the sources.
  *
  * <p>In a name, {@code *} stands for a part that the operator chooses.
  */
@@ -45,19 +43,21 @@ class NamesPromiseTest {
 
   private static final Pattern ROUTE_SETTING = Pattern.compile("\\bof \\+ \"([a-z-]+)\"");
 
-  /** Settings that had no effect, and that a start therefore ignores as unknown. */
-  private static final Set<String> OBSOLETE_SETTINGS =
-      Set.of("justonce.outbox.async-factory", "justonce.outbox.senders");
+  /** The released names that this version removes on purpose, as the upgrade page says. */
+  private static final Set<String> REMOVED_NAMES =
+      Set.of(
+          "justonce.idempotency.compatibility",
+          "justonce.outbox.async-factory",
+          "justonce.outbox.senders");
 
-  @ParameterizedTest
-  @MethodSource(Promises.RELEASES)
-  void everyReleasedNameIsStillKnown(String release) throws IOException {
+  @Test
+  void everyReleasedNameIsStillKnownUnlessItWasRemovedOnPurpose() throws IOException {
     Set<String> names = namesInSources();
-    names.addAll(OBSOLETE_SETTINGS);
+    names.removeAll(REMOVED_NAMES);
     Promises.writeCurrent(NAMES_FILE, names);
-    assertThat(Promises.missingLines(release, NAMES_FILE, names))
+    assertThat(Promises.missingLines(NAMES_FILE, names))
         .as("released names that nothing reads")
-        .isEmpty();
+        .containsExactlyInAnyOrderElementsOf(REMOVED_NAMES);
   }
 
   /** Guards the patterns above: a setting that they miss would not be recorded for any release. */

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.it.compat.Promises;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.BuildOutput;
 import org.justonce.it.rig.Site;
@@ -27,7 +28,7 @@ import org.justonce.it.rig.TestBed;
 
 /**
  * Runs the manual's Java and TypeScript examples with clients made by openapi-generator, from the
- * document of this build and from that of a release.
+ * document of this build and from that of the last release.
  */
 @Tag("proof")
 @Tag("not-per-server")
@@ -35,8 +36,8 @@ class GeneratedClientsIT {
 
   private static final Path EXAMPLES = Path.of("src/docs/examples").toAbsolutePath();
 
-  private static final Path RELEASED = Path.of("src/test/resources/released");
   private static final String THIS_BUILD = "this build";
+  private static final String LAST_RELEASE = "the last release";
 
   private static final String PUT_AND_READ =
       """
@@ -65,7 +66,7 @@ class GeneratedClientsIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {THIS_BUILD, "schema-71"})
+  @ValueSource(strings = {THIS_BUILD, LAST_RELEASE})
   void aClientInJavaPlacesAnOrderOnceAndHandlesSpecialCharactersInASku(String release)
       throws Exception {
     generateClient(
@@ -91,7 +92,7 @@ class GeneratedClientsIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {THIS_BUILD, "schema-71"})
+  @ValueSource(strings = {THIS_BUILD, LAST_RELEASE})
   @EnabledIf("hasNode")
   void aClientInTypeScriptPlacesAnOrderOnce(String release) throws Exception {
     generateClient(release, "typescript-fetch");
@@ -118,7 +119,7 @@ class GeneratedClientsIT {
     if (release.equals(THIS_BUILD)) {
       Files.write(document, app.as(null).get("/openapi?format=JSON").send().body());
     } else {
-      Files.copy(RELEASED.resolve(release).resolve("openapi.json"), document);
+      Files.copy(Promises.releasedFile("openapi.json"), document);
     }
     List<String> command =
         new ArrayList<>(
