@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -39,7 +38,7 @@ import org.justonce.platform.Rivals;
 /**
  * Tests a rolling upgrade: a new node migrates a large database while an old node serves clients
  * that never retry. {@code -Dupgrade.orders} sets the number of orders, and {@code -Dupgrade.from}
- * the old node's WAR (by default, this build).
+ * the last release's WAR for the old node, which otherwise runs this build.
  */
 @OwnServers
 @Order(RunOrder.LONG_RUNNING)
@@ -65,6 +64,9 @@ class GrownUpgradeIT {
       SELECT md5(string_agg(concat_ws(' ', o.id, o.status, coalesce(o.paid_minor, o.total_minor), o.refunded_minor, o.disputed_minor,
         b.provider_ref, b.state, b.amount_minor), ',' ORDER BY b.id)) FROM customer_order o JOIN money_back b ON b.order_id = o.id""";
 
+  private static final String JOURNAL_BALANCE = "SELECT sum(amount_minor) FROM journal_total";
+  private static final String JOURNAL_ENTRIES = "SELECT count(*) FROM journal_entry";
+
   private final List<AppServer> nodes = new CopyOnWriteArrayList<>();
   private final Queue<String> rejections = new ConcurrentLinkedQueue<>();
   private final AtomicInteger paidOrders = new AtomicInteger();
@@ -82,8 +84,10 @@ class GrownUpgradeIT {
         Connection snapshotHolder = database.dataSource().getConnection();
         Statement statement = snapshotHolder.createStatement()) {
       // The shop is 100 days old at any size, because only older disputes are lost.
-      new OrderHistoryGenerator(database, ORDERS / 100).growTo(ORDERS);
+      new OrderHistoryGenerator(database, ORDERS / 100).growLinkedTo(ORDERS);
       List<String> oldMoney = rows.run(MONEY_OF_GENERATED_ORDERS);
+      long oldBalanceMinor = rows.count(JOURNAL_BALANCE);
+      long oldEntries = rows.count(JOURNAL_ENTRIES);
       nodes.add(oldNode);
       List<Future<Boolean>> clients =
           Stream.generate(() -> threads.start(this::placeAndPayOrders)).limit(CLIENTS).toList();
@@ -106,21 +110,16 @@ class GrownUpgradeIT {
             paidOrders.get(),
             TimeUnit.NANOSECONDS.toMillis(slowestNanos.get()),
             rows.run(
-                "SELECT version || '=' || execution_time FROM schema_history WHERE version::int > 39 ORDER BY installed_rank"));
+                "SELECT version || '=' || execution_time FROM schema_history WHERE version::int > 84 ORDER BY installed_rank"));
         nodes.add(newNode);
         awaitMoreOrders();
         stopClients = true;
         clients.forEach(Rivals::result);
-        await("the linking of all refunds and disputes")
-            .atMost(AppServer.START.plusMillis(ORDERS * 2L))
-            .pollInterval(Duration.ofSeconds(2))
-            .until(
-                () -> rows.count("SELECT count(*) FROM money_back WHERE payment_id IS NULL") == 0);
         assertThat(rows.run(MONEY_OF_GENERATED_ORDERS)).isEqualTo(oldMoney);
-        assertThat(rows.count("SELECT sum(lost_minor) FROM customer_order"))
-            .isPositive()
-            .isEqualTo(rows.count("SELECT sum(amount_minor) FROM money_back WHERE state = 'LOST'"));
-        awaitCompleteJournal(rows);
+        await("the posting of what both nodes have journaled")
+            .atMost(AppServer.START)
+            .until(() -> rows.count(JOURNAL_BALANCE) == oldBalanceMinor + paidOrders.get() * PRICE);
+        assertThat(rows.count(JOURNAL_ENTRIES)).isEqualTo(oldEntries + paidOrders.get());
       }
     } finally {
       stopClients = true;
@@ -130,30 +129,6 @@ class GrownUpgradeIT {
     assertThat(rows.count("SELECT count(*) FROM customer_order WHERE status = 'PAID'"))
         .isEqualTo(ORDERS + paidOrders.get());
     assertThat(rows.count("SELECT count(*) FROM pg_index WHERE NOT indisvalid")).isZero();
-  }
-
-  /** Generated payments that are marked as refunded have gone back whole, and count as nothing. */
-  private static void awaitCompleteJournal(Rows rows) {
-    long balanceMinor =
-        rows.count(
-            """
-            SELECT (SELECT sum(amount_minor) FROM payment WHERE status = 'APPLIED' OR status = 'UNAPPLIED' AND reason <> 'other-application')
-            - (SELECT sum(amount_minor) FROM money_back WHERE state NOT IN ('FAILED', 'WON'))""");
-    await("the journal of the older money, and of what the old node has written")
-        .atMost(AppServer.START.plusMillis(ORDERS * 5L))
-        .pollInterval(Duration.ofSeconds(2))
-        .until(
-            () ->
-                rows.count("SELECT COALESCE(sum(amount_minor), 0) FROM journal_total")
-                    == balanceMinor);
-    assertThat(rows.count("SELECT count(*) FROM journal_entry WHERE kind = 'PAYMENT'"))
-        .isEqualTo(
-            rows.count(
-                "SELECT count(*) FROM payment WHERE reason IS DISTINCT FROM 'other-application'"));
-    System.out.println(
-        "The journal's first posting came this long after its migration: "
-            + rows.run(
-                "SELECT min(opened_at) - (SELECT installed_on FROM schema_history WHERE version = '62') FROM journal_day"));
   }
 
   private static boolean isIndexBuildWaiting(Rows rows) {

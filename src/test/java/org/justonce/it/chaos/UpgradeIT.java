@@ -32,7 +32,9 @@ class UpgradeIT {
     this.bed = bed;
   }
 
-  /** From the build that {@code -Dupgrade.from=} names, or this one, to two to come. */
+  /**
+   * Starts from the last release, if {@code -Dupgrade.from=} names its WAR, else from this build.
+   */
   @Test
   void upgradesOfOneNodeAfterTheOtherLoseNoAnswerAndDoNothingTwice() throws Exception {
     Path from = Path.of(System.getProperty("upgrade.from", TestArchive.product().toString()));

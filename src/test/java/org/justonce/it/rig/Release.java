@@ -14,10 +14,10 @@ import org.justonce.idempotency.OtherFingerprints;
  */
 public enum Release {
   /**
-   * As the product is, with a column that the next one does not need any more. Its migration comes
-   * before those that a released build lacks.
+   * As the product is, with a column that the next one does not need any more. Its migration
+   * follows the last release's, and comes before those that this build adds.
    */
-  LAST("15.1", "ALTER TABLE customer_order ADD COLUMN last_note VARCHAR(40);", List.of()),
+  LAST("84.1", "ALTER TABLE customer_order ADD COLUMN last_note VARCHAR(40);", List.of()),
 
   /** Adds to the schema, and understands another way to reckon fingerprints. */
   EXPANDING(
