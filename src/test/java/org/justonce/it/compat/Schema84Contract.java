@@ -120,7 +120,6 @@ abstract class Schema84Contract extends Schema71Contract {
     assertThat(books.balance("dueAgain")).isEqualTo("PAID paid=1400 refunded=400");
   }
 
-  /** The order is owed its first payment again only if it still knows when that went back. */
   @Test
   void aRefundFromBeforeAnOrderWasPaidDoesNotMakeUpForALostDispute() {
     orders.sendPaymentWebhook(
