@@ -121,16 +121,12 @@ abstract class Schema84Contract extends Schema71Contract {
   }
 
   @Test
-  void aRefundFromBeforeAnOrderWasPaidDoesNotMakeUpForALostDispute() {
-    orders.sendPaymentWebhook(
-        GIRO_PROVIDER,
-        "dispute-lost",
-        "paidAfterRefund.rest",
-        1000,
-        Map.of("disputeRef", "lost-paidAfterRefund"));
+  void aRefundFromBeforeAnOrderWasPaidIsOwedWhenItsOtherPaymentIsMovedOff() {
+    String payment = Api.ADMIN_PAYMENTS + "/" + books.payment("APPLIED", "paidAfterRefund.rest");
 
-    assertThat(books.balance("paidAfterRefund"))
-        .isEqualTo("PAID paid=1400 refunded=400 disputed=1000 owed=1000");
+    assertThat(submit(payment + "/move", BooksClient.withReason(""))).isEqualTo("200");
+
+    assertThat(books.balance("paidAfterRefund")).isEqualTo("PAID paid=400 refunded=400 owed=1000");
   }
 
   @Test
