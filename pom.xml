@@ -228,13 +228,6 @@
     <dependency><groupId>net.bytebuddy</groupId><artifactId>byte-buddy</artifactId><version>1.18.18</version><scope>test</scope></dependency>
     <!-- coverage-guided fuzzing -->
     <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer-junit</artifactId><version>0.30.0</version><scope>test</scope></dependency>
-    <!-- checks binary compatibility with releases; without its XML reports, and with Selenium's newer Guava -->
-    <dependency><groupId>com.github.siom79.japicmp</groupId><artifactId>japicmp</artifactId><version>1.1.0</version><scope>test</scope>
-      <exclusions>
-        <exclusion><groupId>com.google.guava</groupId><artifactId>*</artifactId></exclusion>
-        <exclusion><groupId>jakarta.xml.bind</groupId><artifactId>*</artifactId></exclusion>
-        <exclusion><groupId>org.glassfish.jaxb</groupId><artifactId>*</artifactId></exclusion>
-      </exclusions></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>1.5.1</version><scope>test</scope></dependency>
     <dependency><groupId>org.jboss.arquillian.junit5</groupId><artifactId>arquillian-junit5-container</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.openliberty.arquillian</groupId><artifactId>arquillian-liberty-managed-jakarta</artifactId><version>2.1.3</version><scope>test</scope></dependency>
@@ -908,6 +901,33 @@
         <it.in-container.database>derby</it.in-container.database>
         <it.reports>${project.build.directory}/landing-reports</it.reports>
       </properties>
+      <build>
+        <plugins>
+          <!-- the libraries keep the types of the last release that its manual names; the released jars hold no others -->
+          <plugin>
+            <groupId>com.github.siom79.japicmp</groupId>
+            <artifactId>japicmp-maven-plugin</artifactId>
+            <version>1.1.0</version>
+            <configuration>
+              <oldVersions>
+                <configurationFile><path>${project.basedir}/src/test/resources/released/schema-84/layers.jar</path></configurationFile>
+                <configurationFile><path>${project.basedir}/src/test/resources/released/schema-84/client.jar</path></configurationFile>
+              </oldVersions>
+              <newVersions>
+                <configurationFile><path>${project.build.directory}/justonce-layers.jar</path></configurationFile>
+                <configurationFile><path>${project.build.directory}/justonce-client.jar</path></configurationFile>
+              </newVersions>
+              <parameter>
+                <accessModifier>protected</accessModifier>
+                <onlyModified>true</onlyModified>
+                <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
+                <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
+              </parameter>
+            </configuration>
+            <executions><execution><goals><goal>cmp</goal></goals></execution></executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- the third tier: everything else. The tag `first` starts a server that lets the others start faster -->
     <profile>

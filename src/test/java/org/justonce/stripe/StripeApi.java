@@ -71,7 +71,6 @@ public final class StripeApi {
   private final List<String> calls = new ArrayList<>();
   private Function<String, Fault> faultOfCall = call -> Fault.NONE;
   private String requiredAccountId;
-  private boolean hasManagedPayments = true;
   private Map<String, String> lastForm = Map.of();
 
   public StripeApi(StripeLedger ledger) {
@@ -95,11 +94,6 @@ public final class StripeApi {
     accountLedger.objects.setConnectedAccount(id);
     connectedAccounts.put(id, api);
     return api;
-  }
-
-  /** Turns off the account's default of Managed Payments, as its owner can in the dashboard. */
-  public synchronized void turnManagedPaymentsOff() {
-    hasManagedPayments = false;
   }
 
   /** Injects the fault into the next request that creates a session, a capture or a refund. */
@@ -215,7 +209,7 @@ public final class StripeApi {
       }
     }
     // An account can have Managed Payments on by default. /payments/managed-payments
-    if (hasManagedPayments && !"false".equals(form.get("managed_payments[enabled]"))) {
+    if (!"false".equals(form.get("managed_payments[enabled]"))) {
       return error(400, "tax_code_missing");
     }
     if (end < ledger.now() + 30 * 60 || end > ledger.now() + DAY_SECONDS) {

@@ -118,7 +118,7 @@ class HardenedDatabaseTest {
 
   @Tag("landing")
   @ParameterizedTest
-  @ValueSource(ints = {15, 30, 39, 55, 71})
+  @ValueSource(ints = {15, 30, 39, 55, 71, 84})
   void theDataOfEachReleaseIsUpgraded(int schema, DataSource empty) throws Exception {
     HardenedDatabase database = withReleasedData(schema, empty);
     SchemaMigration.migrate(database.asOwner(), false);

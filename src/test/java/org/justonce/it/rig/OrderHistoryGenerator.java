@@ -7,9 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 
 /**
- * Fills PostgreSQL with a shop's order history by SQL, on schema 39 or later. The shop sells at a
- * constant rate, so more orders mean a longer history. Totals are consistent, and no background
- * work is due.
+ * Fills PostgreSQL with a shop's order history by SQL. The shop sells at a constant rate, so more
+ * orders mean a longer history. Totals are consistent, and no background work is due.
  *
  * <p>The paid orders have the references {@code S-1} (the newest), {@code S-2} and so on. See
  * {@code grown-shop.sql} for their related rows.
@@ -27,15 +26,9 @@ public final class OrderHistoryGenerator {
     this.ordersPerDay = ordersPerDay;
   }
 
-  /** Adds older orders until this many are paid, then vacuums and analyzes. */
-  public void growTo(int orders) {
-    growTo(orders, "");
-  }
-
   /**
-   * As {@link #growTo}, with refunds and disputes that are linked by id, which the server would
-   * take minutes for. The links commit with the rows, so the server's job never begins. Needs
-   * schema 56.
+   * Adds older orders until this many are paid, then vacuums and analyzes. Their refunds and
+   * disputes are linked by id, and their money is in the journal.
    */
   public void growLinkedTo(int orders) {
     // A later update of each payment would double the size of its table. The script turns off
