@@ -31,21 +31,10 @@ public record KeyClaim(
 
   private static final int MAX_REQUEST = 255;
 
-  /** One that names no request. */
-  public KeyClaim(
-      RecordId id,
-      Fingerprint fingerprint,
-      String owner,
-      Duration lease,
-      Duration retention,
-      boolean takesOver) {
-    this(id, fingerprint, owner, lease, retention, takesOver, null);
-  }
-
-  /** One that takes over. */
+  /** One that takes over, and names no request. */
   public KeyClaim(
       RecordId id, Fingerprint fingerprint, String owner, Duration lease, Duration retention) {
-    this(id, fingerprint, owner, lease, retention, true);
+    this(id, fingerprint, owner, lease, retention, true, null);
   }
 
   /** A claim with a new owner. */

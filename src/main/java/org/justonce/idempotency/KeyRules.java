@@ -23,28 +23,17 @@ public class KeyRules {
   @Inject private ProtectedOperations operations;
   @Inject private KeyConflicts conflicts;
   @Inject private WaitingCallers waitingCallers;
-  @Inject private StoredHeaders storedHeaders;
   @Inject private Tombstones tombstones;
 
   /**
    * Builds a claim that reserves the request's key for a limited time, under a new owner token.
    *
    * @param scope the namespace of the key, 1 to 64 characters
-   * @param body the raw request body
+   * @param contentDigests a match of any digest identifies a retry; the first digest is stored
+   * @param body the raw request body, for records that have a fingerprint of the raw bytes
    * @param required whether a key is needed even if keys are configured as optional
    * @return empty for a request without a key
    * @throws ProblemException 400 {@code idempotency-key-missing} or {@code idempotency-key-invalid}
-   */
-  public Optional<KeyClaim> claimOf(
-      HttpServletRequest request, String scope, byte[] body, boolean required) {
-    return claimOf(request, scope, List.of(), Optional.of(body), required);
-  }
-
-  /**
-   * Builds a claim for a request that is identified by digests of its content.
-   *
-   * @param contentDigests a match of any digest identifies a retry; the first digest is stored
-   * @param body the raw request body, for records that have a fingerprint of the raw bytes
    */
   public Optional<KeyClaim> claimOf(
       HttpServletRequest request,
@@ -100,16 +89,6 @@ public class KeyRules {
   /** Whether a response with this status is stored and replayed. */
   public boolean isStored(int status) {
     return ProtectedCalls.isStored(status);
-  }
-
-  /** Returns the response with only the headers that are stored. */
-  public StoredAnswer toStore(StoredAnswer response) {
-    return new StoredAnswer(
-        response.status(),
-        response.headers().stream()
-            .filter(header -> storedHeaders.names().contains(header.name()))
-            .toList(),
-        response.body());
   }
 
   /** How long a completed key is rejected after its retention; empty if it may be reused. */

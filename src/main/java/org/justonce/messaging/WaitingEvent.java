@@ -89,7 +89,7 @@ public record WaitingEvent(
   }
 
   /** Of its message, for selectors and traces. */
-  Map<String, String> properties() {
+  private Map<String, String> properties() {
     Map<String, String> properties = new LinkedHashMap<>();
     properties.put("id", id);
     properties.put("type", type);

@@ -1,7 +1,6 @@
 package org.justonce.platform;
 
 import java.time.Duration;
-import java.util.List;
 
 /** The dialect-specific part of {@link Database}: SQL fragments, capabilities and error types. */
 public abstract class DatabaseSql {
@@ -69,17 +68,6 @@ public abstract class DatabaseSql {
   /** Whether an UPDATE may end in {@code RETURNING}, and be read as a query. */
   public boolean returnsChangedRows() {
     return dialect().returnsChangedRows();
-  }
-
-  /**
-   * Returns the statements unchanged.
-   *
-   * @deprecated pass them to {@link Database#executeTogether} as they are
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public List<SqlChange> joined(List<SqlChange> changes) {
-    return changes;
   }
 
   /**

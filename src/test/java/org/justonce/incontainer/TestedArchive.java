@@ -11,6 +11,7 @@ import org.jboss.shrinkwrap.api.importer.ZipImporter;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.justonce.idempotency.RecordedCalls;
 import org.justonce.it.rig.BuildOutput;
+import org.justonce.messaging.FactoryProbe;
 import org.justonce.order.UngatedCommands;
 
 /** The product's archive as it is shipped, with the tests' own classes and libraries beside it. */
@@ -26,6 +27,7 @@ final class TestedArchive {
         .addClasses(
             Bench.class,
             Crowd.class,
+            FactoryProbe.class,
             InContainer.class,
             UngatedCommands.class,
             Outcome.class,

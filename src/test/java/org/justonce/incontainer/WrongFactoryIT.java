@@ -6,16 +6,13 @@ import java.util.List;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Test;
-import org.justonce.messaging.EventTopic;
-import org.justonce.messaging.WriteBarrier;
+import org.justonce.messaging.FactoryProbe;
 
 /** Tests that the error for a wrong JMS factory, which blocks all events, names the setting. */
 @InContainer
-@SuppressWarnings("deprecation") // tests the deprecated lookup of a factory by JNDI name
 class WrongFactoryIT {
 
   private static final String SETTING = "justonce.outbox.transacted-factory";
-  private static final EventTopic TOPIC = new EventTopic("justonce.order-events", "_AMQ_DUPL_ID");
 
   @Deployment
   static WebArchive archive() {
@@ -25,13 +22,13 @@ class WrongFactoryIT {
   @Test
   void aJndiNameThatIsNotAFactoryIsReportedWithTheSetting() {
     for (String name : List.of("jms/nothing", "jdbc/justonce")) {
-      assertThatThrownBy(() -> WriteBarrier.on(name, TOPIC)).hasMessageContainingAll(SETTING, name);
+      assertThatThrownBy(() -> FactoryProbe.probe(name)).hasMessageContainingAll(SETTING, name);
     }
   }
 
   @Test
   void aFactoryWithoutLocalTransactionsIsReportedWithTheSetting() {
-    assertThatThrownBy(WriteBarrier.on("jms/justonce", TOPIC)::await)
+    assertThatThrownBy(() -> FactoryProbe.probe("jms/justonce"))
         .hasMessageContainingAll(SETTING, "local transactions");
   }
 }

@@ -3,6 +3,7 @@ package org.justonce.messaging;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.justonce.messaging.StallableBroker.DUPLICATE_ID;
 import static org.justonce.messaging.StallableBroker.TOPIC;
 
 import jakarta.jms.JMSRuntimeException;
@@ -41,8 +42,8 @@ class RelayOnAStalledDiskTest {
             "relay",
             outbox,
             new Database(),
-            new TransactedSender(broker.shortTimeoutFactory(), TOPIC.duplicateIdProperty(), true),
-            TOPIC.name(),
+            new TransactedSender(broker.shortTimeoutFactory(), DUPLICATE_ID, true),
+            TOPIC,
             Duration.ofMinutes(10),
             10,
             new Pace()); // Pace applies backpressure to requests while the relay lags.

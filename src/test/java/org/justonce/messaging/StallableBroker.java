@@ -26,7 +26,8 @@ import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 /** An embedded Artemis broker with one topic, whose disk writes a test can stall. */
 final class StallableBroker {
 
-  static final EventTopic TOPIC = new EventTopic("events", "_AMQ_DUPL_ID");
+  static final String TOPIC = "events";
+  static final String DUPLICATE_ID = "_AMQ_DUPL_ID";
 
   private static final AtomicInteger NEXT_ID = new AtomicInteger(20_000);
 
@@ -50,9 +51,7 @@ final class StallableBroker {
         .setJMXManagementEnabled(false)
         .addAcceptorConfiguration("vm", url)
         .addAddressConfiguration(
-            new CoreAddressConfiguration()
-                .setName(TOPIC.name())
-                .addRoutingType(RoutingType.MULTICAST));
+            new CoreAddressConfiguration().setName(TOPIC).addRoutingType(RoutingType.MULTICAST));
     server = new ActiveMQServerImpl(configuration);
     server.start();
   }
@@ -75,15 +74,15 @@ final class StallableBroker {
   /** Creates a durable subscription. A null selector matches all messages. */
   void subscribe(String selector) {
     try (JMSContext jms = longTimeoutFactory().createContext()) {
-      jms.createSharedDurableConsumer(jms.createTopic(TOPIC.name()), "shop", selector).close();
+      jms.createSharedDurableConsumer(jms.createTopic(TOPIC), "shop", selector).close();
     }
   }
 
   /** Sends an end marker, and returns the bodies that the unfiltered subscription has before it. */
   List<String> receiveAll() {
     try (JMSContext jms = longTimeoutFactory().createContext()) {
-      jms.createProducer().send(jms.createTopic(TOPIC.name()), "end");
-      JMSConsumer consumer = jms.createSharedDurableConsumer(jms.createTopic(TOPIC.name()), "shop");
+      jms.createProducer().send(jms.createTopic(TOPIC), "end");
+      JMSConsumer consumer = jms.createSharedDurableConsumer(jms.createTopic(TOPIC), "shop");
       return Stream.generate(() -> consumer.receiveBody(String.class))
           .takeWhile(text -> !"end".equals(text))
           .toList();
@@ -92,7 +91,7 @@ final class StallableBroker {
 
   /** Makes the topic page its messages to disk, as when a subscriber is far behind. */
   PagingStore startPaging() throws Exception {
-    PagingStore store = server.getPagingManager().getPageStore(SimpleString.of(TOPIC.name()));
+    PagingStore store = server.getPagingManager().getPageStore(SimpleString.of(TOPIC));
     store.getCursorProvider().disableCleanup();
     store.startPaging();
     return store;

@@ -3,6 +3,7 @@ package org.justonce.messaging;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.justonce.messaging.StallableBroker.DUPLICATE_ID;
 import static org.justonce.messaging.StallableBroker.TOPIC;
 
 import jakarta.jms.Connection;
@@ -66,15 +67,15 @@ class StalledDiskTest {
           CompletableFuture.supplyAsync(
               () ->
                   jms.createProducer()
-                      .setProperty(TOPIC.duplicateIdProperty(), "a")
-                      .send(jms.createTopic(TOPIC.name()), "a"));
+                      .setProperty(DUPLICATE_ID, "a")
+                      .send(jms.createTopic(TOPIC), "a"));
       await()
           .until(
               () ->
                   broker
                       .server
                       .getPostOffice()
-                      .getDuplicateIDCache(SimpleString.of(TOPIC.name()))
+                      .getDuplicateIDCache(SimpleString.of(TOPIC))
                       .contains(SimpleString.of("a").getData()));
       try {
         assertNotConfirmed("a");
@@ -95,7 +96,7 @@ class StalledDiskTest {
     broker.subscribe("type = 'order.paid'");
     broker.stallJournal();
 
-    assertThatThrownBy(() -> sender(broker.shortTimeoutFactory(), true).probe(TOPIC.name(), true))
+    assertThatThrownBy(() -> sender(broker.shortTimeoutFactory(), true).probe(TOPIC, true))
         .isInstanceOf(JMSRuntimeException.class);
   }
 
@@ -127,7 +128,7 @@ class StalledDiskTest {
         .server
         .getAddressSettingsRepository()
         .addMatch(
-            TOPIC.name(),
+            TOPIC,
             new AddressSettings()
                 .setMaxSizeMessages(2)
                 .setAddressFullMessagePolicy(AddressFullMessagePolicy.FAIL));
@@ -137,7 +138,7 @@ class StalledDiskTest {
       sent.addAll(send(broker.longTimeoutFactory(), batch + 1, batch + 2).sent());
     }
 
-    broker.server.getAddressSettingsRepository().addMatch(TOPIC.name(), new AddressSettings());
+    broker.server.getAddressSettingsRepository().addMatch(TOPIC, new AddressSettings());
     assertThat(sent).hasSizeBetween(2, 5);
     assertThat(broker.receiveAll()).isEqualTo(sent);
   }
@@ -170,7 +171,7 @@ class StalledDiskTest {
   }
 
   private static TransactedSender sender(ConnectionFactory factory, boolean needsTransactions) {
-    return new TransactedSender(factory, TOPIC.duplicateIdProperty(), needsTransactions);
+    return new TransactedSender(factory, DUPLICATE_ID, needsTransactions);
   }
 
   private static TransactedSender.Result<String> send(ConnectionFactory factory, String... ids) {
@@ -180,7 +181,7 @@ class StalledDiskTest {
   private static TransactedSender.Result<String> send(TransactedSender sender, String... ids) {
     return sender.send(
         Stream.of(ids).map(List::of).toList(),
-        id -> new OutgoingMessage(TOPIC.name(), true, id, null, Map.of(), id),
+        id -> new OutgoingMessage(TOPIC, true, id, null, Map.of(), id),
         System.nanoTime() + Duration.ofMinutes(1).toNanos());
   }
 }

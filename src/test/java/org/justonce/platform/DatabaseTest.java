@@ -65,15 +65,14 @@ class DatabaseTest {
   }
 
   @Test
-  @SuppressWarnings("deprecation") // it was released
-  void joinedChangesAreAllMadeAndTellOfTheLast() {
+  void changesExecutedTogetherAreAllMadeAndTellOfTheLast() {
     database.run(
         em -> {
           Database sql = new Database(em);
           SqlChange ofNoRow = SqlChange.of(UPDATE, "no-" + sku.substring(3));
           List<SqlChange> first = List.of(insert("1", 1), insert("2", 2), ofNoRow);
-          assertThat(sql.executeTogether(sql.joined(first))).isZero();
-          assertThat(sql.executeTogether(sql.joined(List.of(ofNoRow, insert("3", 4))))).isOne();
+          assertThat(sql.executeTogether(first)).isZero();
+          assertThat(sql.executeTogether(List.of(ofNoRow, insert("3", 4)))).isOne();
         });
     assertThat(
             database.number("SELECT SUM(price_minor) FROM product WHERE sku LIKE '" + sku + "%'"))
