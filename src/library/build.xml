@@ -52,16 +52,6 @@
     </sequential>
   </macrodef>
 
-  <!-- both layers in one file, which applications that were built on the sdk jar read -->
-  <target name="schemas">
-    <concat destfile="${project.build.outputDirectory}/META-INF/justonce/derby.sql">
-      <filelist dir="sql/library" files="derby-keys.sql,derby-messages.sql"/>
-    </concat>
-    <concat destfile="${project.build.outputDirectory}/META-INF/justonce/postgresql.sql">
-      <filelist dir="sql/library" files="postgresql-keys.sql,postgresql-messages.sql"/>
-    </concat>
-  </target>
-
   <target name="jars">
     <library name="layers">
       <fileset dir="${project.build.outputDirectory}" includes="META-INF/justonce/**"/>

@@ -3,14 +3,9 @@
              xsi:schemaLocation="https://jakarta.ee/xml/ns/persistence https://jakarta.ee/xml/ns/persistence/persistence_3_0.xsd" version="3.0">
   <persistence-unit name="tickets" transaction-type="JTA">
     <jta-data-source>jdbc/justonce</jta-data-source>
+    <mapping-file>META-INF/justonce/messages.xml</mapping-file>
     <class>org.example.tickets.Ticket</class>
     <class>org.example.tickets.Refund</class>
-    <class>org.justonce.idempotency.FailFastSetting</class>
-    <class>org.justonce.idempotency.IdempotencyRecord</class>
-    <class>org.justonce.messaging.InboxEntry</class>
-    <class>org.justonce.messaging.MessageFailure</class>
-    <class>org.justonce.messaging.OutboxEvent</class>
-    <class>org.justonce.platform.InstantConverter</class>
     <exclude-unlisted-classes>true</exclude-unlisted-classes>
     <shared-cache-mode>NONE</shared-cache-mode>
     <properties>

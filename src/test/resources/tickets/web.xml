@@ -25,14 +25,4 @@
     <filter-name>context</filter-name>
     <url-pattern>/*</url-pattern>
   </filter-mapping>
-
-  <filter>
-    <filter-name>form</filter-name>
-    <filter-class>org.justonce.platform.FormFilter</filter-class>
-    <async-supported>true</async-supported>
-  </filter>
-  <filter-mapping>
-    <filter-name>form</filter-name>
-    <url-pattern>/box-office/*</url-pattern>
-  </filter-mapping>
 </web-app>

@@ -6,7 +6,7 @@ import jakarta.persistence.PersistenceContext;
 import jakarta.transaction.Transactional;
 import java.util.UUID;
 
-/** What is done to tickets: in the transaction of the layers, or in one of its own without them. */
+/** What is done to tickets, in the transaction of the caller. */
 @ApplicationScoped
 @Transactional
 public class BoxOffice {

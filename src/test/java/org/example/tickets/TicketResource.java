@@ -31,6 +31,7 @@ public class TicketResource {
 
   @POST
   @Idempotent
+  @Transactional
   public Response sell(String holder) {
     return Response.status(Response.Status.CREATED).entity(boxOffice.sell(holder)).build();
   }
@@ -39,6 +40,7 @@ public class TicketResource {
   @Path("order-form")
   @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
   @Idempotent(keyRequired = true)
+  @Transactional
   public Response sellByForm(@FormParam("holder") String holder) {
     return sell(holder);
   }

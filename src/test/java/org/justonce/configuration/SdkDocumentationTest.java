@@ -14,7 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The code that the page for users of the SDK shows is that of the applications of the tests. */
+/**
+ * The code that the page for users of the libraries shows is that of the applications of the tests.
+ */
 class SdkDocumentationTest {
 
   private static final Path PAGES = Path.of("src/docs/reuse");

@@ -1,6 +1,7 @@
 package org.example.tickets.async;
 
 import jakarta.enterprise.context.RequestScoped;
+import jakarta.transaction.Transactional;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import java.util.concurrent.CompletableFuture;
@@ -14,6 +15,7 @@ public class AsyncTicketResource {
 
   @POST
   @Idempotent
+  @Transactional
   public CompletionStage<String> sellLater() {
     return CompletableFuture.completedFuture("sold");
   }

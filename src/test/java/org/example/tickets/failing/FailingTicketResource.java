@@ -3,6 +3,7 @@ package org.example.tickets.failing;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.PersistenceException;
+import jakarta.transaction.Transactional;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -42,6 +43,7 @@ public class FailingTicketResource {
 
   @POST
   @Idempotent
+  @Transactional
   public Response sell(
       @PathParam("till") Till transactionKind, @PathParam("failure") Failure failure, String holder)
       throws Exception {

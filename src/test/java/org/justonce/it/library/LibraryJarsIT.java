@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import jakarta.persistence.PersistenceContext;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.it.rig.BuildOutput;
+import org.justonce.platform.ThrowableMapper;
 
 /** Tests the jars and poms of the libraries "layers" (idempotency and messaging) and "client". */
 @Tag("landing")
@@ -28,23 +30,29 @@ class LibraryJarsIT {
     }
   }
 
+  private static JavaClasses classesOf(String artifact) throws IOException {
+    try (JarFile jar = new JarFile(BuildOutput.libraryFile(artifact + ".jar").toFile())) {
+      return new ClassFileImporter().importJar(jar);
+    }
+  }
+
+  private static List<String> typesUsedBy(JavaClasses classes) {
+    return classes.stream()
+        .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+        .map(dependency -> dependency.getTargetClass().getBaseComponentType().getFullName())
+        .distinct()
+        .toList();
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"justonce-layers", "justonce-client"})
   void aLibraryIsSelfContained(String artifact) throws IOException {
     assertThat(LibraryPom.of(artifact).text())
         .contains("<artifactId>" + artifact + "</artifactId>")
         .doesNotContain("${", "<parent>");
-    JavaClasses classes;
-    try (JarFile jar = new JarFile(BuildOutput.libraryFile(artifact + ".jar").toFile())) {
-      classes = new ClassFileImporter().importJar(jar);
-    }
-    assertThat(
-            classes.stream()
-                .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
-                .map(dependency -> dependency.getTargetClass().getBaseComponentType())
-                .map(JavaClass::getFullName)
-                .filter(name -> name.startsWith("org.justonce."))
-                .distinct())
+    JavaClasses classes = classesOf(artifact);
+    assertThat(typesUsedBy(classes))
+        .filteredOn(name -> name.startsWith("org.justonce."))
         .isNotEmpty()
         .allMatch(classes::contain);
   }
@@ -70,11 +78,42 @@ class LibraryJarsIT {
   }
 
   @Test
-  void theLayersJarHasEveryFileOfTheSdkJarExceptThrowableMapper() throws IOException {
-    List<String> layers = entries(BuildOutput.libraryFile("justonce-layers.jar"));
-    assertThat(entries(BuildOutput.sdkJar()))
-        .filteredOn(name -> !layers.contains(name) && !name.startsWith("META-INF/maven/"))
-        .containsExactly("org/justonce/platform/ThrowableMapper.class");
+  void theLayersJarHasItsPackagesWithoutTheMapperOfAllExceptions() throws IOException {
+    JavaClasses classes = classesOf("justonce-layers");
+
+    assertThat(classes.stream().map(JavaClass::getPackageName).distinct())
+        .containsExactlyInAnyOrder(
+            "org.justonce.idempotency",
+            "org.justonce.library",
+            "org.justonce.messaging",
+            "org.justonce.platform");
+    assertThat(classes.contain(ThrowableMapper.class)).isFalse();
+  }
+
+  @Test
+  void theLayersNeedOnlyStandardsAndTheirDependencies() throws IOException {
+    assertThat(typesUsedBy(classesOf("justonce-layers")))
+        .filteredOn(name -> name.contains("."))
+        .isNotEmpty()
+        .allMatch(
+            name ->
+                name.matches(
+                    "(java|javax\\.(naming|sql)|jakarta|org\\.(justonce|eclipse\\.microprofile)|com\\.(github\\.benmanes\\.caffeine|fasterxml\\.uuid))\\..*"));
+  }
+
+  /** An application has units of its own names. */
+  @Test
+  void noClassOfTheLayersNamesAPersistenceUnit() throws IOException {
+    assertThat(
+            classesOf("justonce-layers").stream()
+                .flatMap(type -> type.getFields().stream())
+                .flatMap(field -> field.tryGetAnnotationOfType(PersistenceContext.class).stream()))
+        .isNotEmpty()
+        .allSatisfy(
+            context -> {
+              assertThat(context.unitName()).isEmpty();
+              assertThat(context.name()).isEqualTo("justonce/EntityManager");
+            });
   }
 
   @Test

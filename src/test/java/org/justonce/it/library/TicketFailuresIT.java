@@ -16,6 +16,7 @@ import org.example.tickets.failing.FailingTicketResource.Till;
 import org.example.tickets.failing.Tills;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -32,24 +33,24 @@ import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TicketsArchive;
 
 /**
- * Tests the error responses of an application that uses the SDK, when an operation fails after it
- * has written a ticket sale. A {@link Till} selects the transaction mode of the sale.
+ * Tests the error responses of an application that uses the library, when an operation fails after
+ * it has written a ticket sale. A {@link Till} selects the transaction mode of the sale.
  */
 @OwnServers
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @OnLibertyOnly("the example application's configuration")
 @Tag("proof")
-class SdkFailuresIT {
+class TicketFailuresIT {
 
   private final PostgresDatabase database;
   @AutoClose private final AppServer server;
 
-  SdkFailuresIT(TestBed bed) {
+  TicketFailuresIT(TestBed bed) {
     this.database = bed.postgres().create("failing");
     database.rows().run("SET ROLE " + PostgresDatabase.USER + ";" + TicketsArchive.ddl());
     this.server =
         bed.start(
-            ServerSetup.postgres("sdk-failing", TestArchive.product(), database)
+            ServerSetup.postgres("tickets-failing", TestArchive.product(), database)
                 .running(
                     TicketsArchive.write(
                         "tickets-failing",
@@ -85,16 +86,20 @@ class SdkFailuresIT {
 
   static Stream<Arguments> failedSales() {
     return Stream.of(Till.values())
-        .flatMap(mode -> Stream.of(Failure.values()).map(failure -> Arguments.of(mode, failure)));
+        .flatMap(
+            mode ->
+                Stream.of(Failure.values())
+                    .filter(failure -> failure != Failure.ANSWER)
+                    .map(failure -> Arguments.of(mode, failure)));
   }
 
-  /** Without a key, the sale has committed before the failure, in every transaction mode. */
+  /** Without a key, the library cannot tell whether the sale has committed before the failure. */
   @ParameterizedTest
   @MethodSource("failedSales")
   void withoutAKeyAFailureAfterTheSaleIsNotRetryable(Till mode, Failure failure) {
     String buyer = UUID.randomUUID().toString();
     Answer response = sell(mode, failure, buyer, false);
-    assertThat(ticketCount(buyer)).isEqualTo(1);
+    assertThat(ticketCount(buyer)).isEqualTo(mode == Till.JOINED ? 0 : 1);
     assertEffectUnknown(response);
   }
 
@@ -102,6 +107,13 @@ class SdkFailuresIT {
     assertThat(response.summary()).isEqualTo("503 effect-unknown");
     assertThat(response.json().getBoolean("retryable")).isFalse();
     assertThat(response.header("Retry-After")).isEmpty();
+  }
+
+  @Test
+  void withAKeyAResponseThatCannotBeWrittenRollsTheSaleBack() {
+    String buyer = UUID.randomUUID().toString();
+    sell(Till.JOINED, Failure.ANSWER, buyer, true).assertStatus(500);
+    assertThat(ticketCount(buyer)).isZero();
   }
 
   /** With a key, the sale is rolled back only if it joined the idempotency filter's transaction. */

@@ -29,12 +29,12 @@ import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestedApplication;
 import org.justonce.it.rig.TicketsArchive;
 
-/** Another application, protected by the layers: it has the SDK's jar and nothing else of ours. */
+/** Another application, protected by the layers: it has the library and nothing else of ours. */
 @OwnServers
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @OnLibertyOnly("the example application's configuration")
 @Tag("proof")
-class SdkIT {
+class TicketsIT {
 
   private static final String TICKETS = TicketsArchive.TICKETS;
   private static final int OVER_THE_LIMIT = 1_048_577;
@@ -44,7 +44,7 @@ class SdkIT {
   private final PostgresDatabase database;
   private final AppServer server;
 
-  SdkIT(TestBed bed) {
+  TicketsIT(TestBed bed) {
     this.broker = bed.keep(BrokerProcess.start());
     this.database = bed.postgres().create("tickets");
     database.rows().run("SET ROLE " + PostgresDatabase.USER + ";" + TicketsArchive.ddl());
@@ -52,7 +52,7 @@ class SdkIT {
   }
 
   private ServerSetup setup(TestedApplication application) {
-    return ServerSetup.postgres("sdk", TestArchive.product(), database)
+    return ServerSetup.postgres("tickets", TestArchive.product(), database)
         .running(application)
         .withBroker("remote")
         .without("justonce.dev-data")
