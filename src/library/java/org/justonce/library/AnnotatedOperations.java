@@ -33,6 +33,26 @@ final class AnnotatedOperations {
         && httpMethod(type, method).filter(name -> !KeyHeader.isSafe(name)).isPresent();
   }
 
+  /** The protected methods of a class, with the inherited ones; none for an abstract class. */
+  static List<Method> operationsOf(Class<?> type) {
+    return Modifier.isAbstract(type.getModifiers())
+        ? List.of()
+        : Stream.of(type.getMethods())
+            .filter(method -> isProtected(type, method) && !isBridgeToOverride(method))
+            .toList();
+  }
+
+  /** Other bridges stand for the methods of a superclass that is not public. */
+  private static boolean isBridgeToOverride(Method method) {
+    return method.isBridge()
+        && Stream.of(method.getDeclaringClass().getDeclaredMethods())
+            .anyMatch(
+                other ->
+                    !other.isBridge()
+                        && other.getName().equals(method.getName())
+                        && other.getParameterCount() == method.getParameterCount());
+  }
+
   static boolean isSubResourceLocator(Class<?> type, Method method) {
     return method.isAnnotationPresent(Path.class) && httpMethod(type, method).isEmpty();
   }
@@ -43,8 +63,7 @@ final class AnnotatedOperations {
    * logged.
    *
    * @throws SetupException if the annotation is on a controller, a servlet or a sub-resource
-   *     locator, which would run unprotected, unless {@link Compatibility} selects the behaviour of
-   *     library version 1.0.0
+   *     locator, which would run unprotected
    */
   static void requireNoneMisplaced(Class<?> type) {
     if (Modifier.isAbstract(type.getModifiers())) {
@@ -80,8 +99,8 @@ final class AnnotatedOperations {
   }
 
   private static void failOrWarn(String message, boolean takesRequests) {
-    if (takesRequests && !Compatibility.isVersion100Configured()) {
-      throw new SetupException("Justonce cannot start. " + message + Compatibility.V1_0_HINT);
+    if (takesRequests) {
+      throw new SetupException("Justonce cannot start. " + message);
     }
     Warnings.logOnce(message);
   }
@@ -92,19 +111,6 @@ final class AnnotatedOperations {
         + " would protect nothing. Put it on a Jakarta REST method with @POST, @PUT, @PATCH or"
         + " @DELETE. "
         + ContainerCheck.GATEWAY_HINT;
-  }
-
-  /** Logs the protected operations that are neither {@code @Transactional} nor EJB methods. */
-  static void warnIfNotTransactional(Class<?> type, TransactionBoundaries boundaries) {
-    Stream.of(type.getMethods())
-        .filter(method -> !Modifier.isAbstract(type.getModifiers()) && !method.isBridge())
-        .filter(
-            method -> isProtected(type, method) && !boundaries.requiresTransaction(type, method))
-        .forEach(
-            method ->
-                Warnings.logOnce(
-                    method,
-                    "is @Idempotent without a transaction. Add @Transactional, so that it saves the same with and without a key."));
   }
 
   /** The HTTP method declared on the Java method, or on a method that it overrides. */

@@ -8,7 +8,6 @@ import jakarta.transaction.Status;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.lang.reflect.Method;
 import java.util.Optional;
-import org.justonce.library.BeanCallTracker.OperationContext;
 import org.justonce.platform.LayersUnit;
 
 /** Keeps the {@link BeanCallTracker} of each idempotent request in its JTA transaction. */
@@ -20,37 +19,27 @@ class BeanCallTrackers {
   @Inject private HostApplication application;
 
   @Inject @LayersUnit private EntityManager entityManager;
-  @Inject private Compatibility compatibility;
 
   /**
    * Starts to track the bean calls of a resource method, for a request with an idempotency key.
    *
-   * @return empty if no transaction is active, or library version 1.0.0 is being emulated
+   * @param keyRequired whether the operation never runs without a key. Its entities then stay
+   *     managed until the commit, so that its response can still load their lazy attributes
+   * @return empty if no transaction is active
    */
   Optional<BeanCallTracker> begin(Method operation, boolean keyRequired) {
-    if (compatibility.isVersion100()
-        || transactions.getTransactionStatus() != Status.STATUS_ACTIVE) {
+    if (transactions.getTransactionStatus() != Status.STATUS_ACTIVE) {
       return Optional.empty();
     }
-    UninterceptedBeans unintercepted = application.uninterceptedBeans();
-    OperationContext context = contextFor(operation, unintercepted, keyRequired);
     BeanCallTracker tracker =
-        new BeanCallTracker(transactions, operation, context, unintercepted, compatibility);
+        new BeanCallTracker(
+            transactions,
+            entityManager,
+            application.sessionBeans(),
+            operation,
+            keyRequired || application.hasBeforeCompletionObserver());
     transactions.putResource(BeanCallTracker.class, tracker);
     return Optional.of(tracker);
-  }
-
-  private OperationContext contextFor(
-      Method operation, UninterceptedBeans unintercepted, boolean keyRequired) {
-    if (compatibility.isVersion110()) {
-      return new Version110Context(operation, entityManager, unintercepted, keyRequired);
-    }
-    ContextPerBean context =
-        new ContextPerBean(operation, entityManager, unintercepted, keyRequired);
-    if (!application.isTransactional(operation)) {
-      context.watchQueries();
-    }
-    return context;
   }
 
   /** Returns the tracker of the calling thread's transaction, if any. */

@@ -9,8 +9,9 @@ import java.io.Serializable;
 import java.util.Optional;
 
 /**
- * Intercepts the application's transactional beans, so that {@link BeanCallTracker} can track their
- * calls in a request with an idempotency key. Runs inside the container's transaction interceptor.
+ * Intercepts the application's transactional beans, so that {@link BeanCallTracker} sees their
+ * exceptions in a request with an idempotency key. Runs inside the container's transaction
+ * interceptor.
  */
 @Interceptor
 @RequiresTransaction
@@ -24,6 +25,6 @@ class BoundaryInterceptor implements Serializable {
   @AroundInvoke
   Object intercept(InvocationContext call) throws Exception {
     Optional<BeanCallTracker> tracker = trackers.current();
-    return tracker.isPresent() ? tracker.get().call(call) : call.proceed();
+    return tracker.isPresent() ? tracker.get().callBean(call) : call.proceed();
   }
 }

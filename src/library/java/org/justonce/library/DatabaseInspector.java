@@ -26,7 +26,7 @@ class DatabaseInspector implements TableCheck.Inspector {
    */
   public void checkReflection() {
     database.connect();
-    new ManagedEntities(entityManager).checkProvider();
+    new EntityWrites(entityManager).checkProvider();
     MixedResources.count();
   }
 

@@ -1,14 +1,10 @@
 package org.justonce.library;
 
-import jakarta.annotation.Resource;
-import jakarta.ejb.EJB;
-import jakarta.ejb.Singleton;
-import jakarta.ejb.Stateful;
-import jakarta.ejb.Stateless;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.TransactionPhase;
 import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
-import jakarta.enterprise.inject.spi.AnnotatedField;
+import jakarta.enterprise.inject.spi.AfterDeploymentValidation;
+import jakarta.enterprise.inject.spi.AnnotatedMethod;
 import jakarta.enterprise.inject.spi.AnnotatedType;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.BeforeBeanDiscovery;
@@ -21,17 +17,15 @@ import jakarta.enterprise.inject.spi.ProcessManagedBean;
 import jakarta.enterprise.inject.spi.ProcessObserverMethod;
 import jakarta.enterprise.inject.spi.ProcessSessionBean;
 import jakarta.enterprise.inject.spi.WithAnnotations;
-import jakarta.inject.Inject;
 import jakarta.interceptor.Interceptor;
 import jakarta.persistence.PersistenceContext;
-import jakarta.transaction.UserTransaction;
+import jakarta.transaction.Transactional.TxType;
 import jakarta.ws.rs.core.Application;
-import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.stream.Stream;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.platform.Guest;
 
@@ -47,9 +41,11 @@ public class HostApplication implements Extension {
   private final Set<Class<?>> applications = ConcurrentHashMap.newKeySet();
 
   private final LibraryEjbs libraryEjbs = new LibraryEjbs();
-  private final TransactionBoundaries boundaries = new TransactionBoundaries();
-  private final UninterceptedBeans uninterceptedBeans = new UninterceptedBeans();
+  private final SessionBeans sessionBeans = new SessionBeans();
+  private final TransactionCheck transactionCheck = new TransactionCheck();
   private final EjbModuleUnit ejbModuleUnit = new EjbModuleUnit();
+
+  private volatile boolean hasBeforeCompletionObserver;
 
   void recordContainer(@Observes BeforeBeanDiscovery event) {
     ContainerCheck.recordContainerFound();
@@ -59,7 +55,6 @@ public class HostApplication implements Extension {
       @Observes @WithAnnotations(Idempotent.class) ProcessAnnotatedType<T> event) {
     Class<T> type = event.getAnnotatedType().getJavaClass();
     AnnotatedOperations.requireNoneMisplaced(type);
-    AnnotatedOperations.warnIfNotTransactional(type, boundaries);
     if (!Modifier.isFinal(type.getModifiers())) {
       event
           .configureAnnotatedType()
@@ -67,7 +62,7 @@ public class HostApplication implements Extension {
               method ->
                   !Modifier.isFinal(method.getJavaMember().getModifiers())
                       && AnnotatedOperations.isProtected(type, method.getJavaMember()))
-          .forEach(method -> method.add(AnswersFailures.Literal.INSTANCE));
+          .forEach(method -> method.add(IdempotentOperation.Literal.INSTANCE));
     }
   }
 
@@ -76,18 +71,21 @@ public class HostApplication implements Extension {
     if (!LibraryEjbs.includes(type.getJavaClass())
         && !Modifier.isFinal(type.getJavaClass().getModifiers())
         && !type.isAnnotationPresent(Interceptor.class)
-        && type.getMethods().stream()
-            .anyMatch(method -> boundaries.requiresTransaction(type, method))) {
+        && type.getMethods().stream().anyMatch(method -> requiresTransaction(type, method))) {
       event
           .configureAnnotatedType()
-          .filterMethods(method -> boundaries.requiresTransaction(type, method))
+          .filterMethods(method -> requiresTransaction(type, method))
           .forEach(method -> method.add(RequiresTransaction.Literal.INSTANCE));
     }
   }
 
-  static boolean isSessionBean(Class<?> type) {
-    return Stream.of(Stateless.class, Stateful.class, Singleton.class)
-        .anyMatch(type::isAnnotationPresent);
+  private boolean requiresTransaction(AnnotatedType<?> bean, AnnotatedMethod<?> method) {
+    return TransactionBoundaries.typeOf(
+            method.getJavaMember(),
+            method.getAnnotations(),
+            bean.getAnnotations(),
+            sessionBeans.isSessionBean(bean.getJavaClass()))
+        .equals(Optional.of(TxType.REQUIRED));
   }
 
   void recordBean(@Observes ProcessManagedBean<?> event) {
@@ -96,17 +94,22 @@ public class HostApplication implements Extension {
     if (LibraryEjbs.includes(type)) {
       libraryEjbs.inspect(event.getBean(), isSessionBean);
     } else if (isSessionBean) {
-      uninterceptedBeans.recordSessionBean(type, boundaries.isSessionBean(type));
+      sessionBeans.record(type);
     }
+    transactionCheck.checkBean(event.getAnnotatedBeanClass(), isSessionBean);
   }
 
-  /** Whether the container begins a transaction for the operation if there is none. */
-  boolean isTransactional(Method operation) {
-    return boundaries.requiresTransaction(operation.getDeclaringClass(), operation);
+  void requireTransactions(@Observes AfterDeploymentValidation event) {
+    transactionCheck.failure().ifPresent(event::addDeploymentProblem);
   }
 
-  UninterceptedBeans uninterceptedBeans() {
-    return uninterceptedBeans;
+  SessionBeans sessionBeans() {
+    return sessionBeans;
+  }
+
+  /** Whether an observer may change entities just before a commit. */
+  boolean hasBeforeCompletionObserver() {
+    return hasBeforeCompletionObserver;
   }
 
   /** Whether the library's jar is in a WAR, and not in the EAR around it. */
@@ -127,7 +130,7 @@ public class HostApplication implements Extension {
       @Observes ProcessObserverMethod<T, ?> event, BeanManager beans) {
     ObserverMethod<T> observer = event.getObserverMethod();
     if (observer.getTransactionPhase() == TransactionPhase.BEFORE_COMPLETION) {
-      uninterceptedBeans.recordBeforeCompletionObserver();
+      hasBeforeCompletionObserver = true;
     } else if (observer.getTransactionPhase() == TransactionPhase.AFTER_SUCCESS) {
       event
           .configureObserverMethod()
@@ -146,19 +149,6 @@ public class HostApplication implements Extension {
     ejbModuleUnit.addCandidates(event.getAnnotatedType().getJavaClass());
   }
 
-  void recordReferences(
-      @Observes @WithAnnotations({EJB.class, Resource.class, Inject.class})
-          ProcessAnnotatedType<?> event) {
-    for (AnnotatedField<?> field : event.getAnnotatedType().getFields()) {
-      Class<?> type = field.getJavaMember().getType();
-      if (field.isAnnotationPresent(EJB.class)) {
-        uninterceptedBeans.recordEjbReference(type);
-      } else if (type == UserTransaction.class) {
-        uninterceptedBeans.recordUserTransaction(field.getJavaMember().getDeclaringClass());
-      }
-    }
-  }
-
   void recordApplication(@Observes ProcessAnnotatedType<? extends Application> event) {
     applications.add(event.getAnnotatedType().getJavaClass());
   }
@@ -174,7 +164,6 @@ public class HostApplication implements Extension {
   }
 
   void addBeans(@Observes AfterBeanDiscovery event, BeanManager beans) {
-    uninterceptedBeans.checkReferences();
     ejbModuleUnit.registerEntityManager(event, beans);
     libraryEjbs.addMissingBeans(event, beans);
     // This marker bean tells Justonce's other code that it runs inside another application.

@@ -12,6 +12,8 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.eclipse.microprofile.config.Config;
+import org.eclipse.microprofile.config.ConfigProvider;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.messaging.MessageEntities;
 import org.justonce.platform.Database;
@@ -34,6 +36,8 @@ public class JustonceStartCheck {
   private static final Log LOG = Log.of(JustonceStartCheck.class);
 
   static final String ENABLED_SETTING = "justonce.db.start.check";
+
+  private static final String REMOVED_SETTING = "justonce.idempotency.compatibility";
 
   private static final List<String> IDEMPOTENCY_TABLES =
       List.of("idempotency_record", "fail_fast_switch");
@@ -58,10 +62,20 @@ public class JustonceStartCheck {
 
   @PostConstruct
   void check() {
-    // Throws for an unknown compatibility version, so that the start fails and not each request.
-    Compatibility.isVersion100Configured();
+    requireNoRemovedSetting(ConfigProvider.getConfig());
     if (checkEnabled) {
       tryBuildReport().ifPresent(StartReport::requireNothingMissing);
+    }
+  }
+
+  /** Ignoring the setting would silently change what the application's requests commit. */
+  static void requireNoRemovedSetting(Config config) {
+    if (config.getOptionalValue(REMOVED_SETTING, String.class).isPresent()) {
+      throw new SetupException(
+          "Justonce cannot start. The setting "
+              + REMOVED_SETTING
+              + " is not supported. Adapt your code as \"Upgrade the library\" says"
+              + " (src/docs/run/upgrade.md#upgrade-the-library), and remove the setting.");
     }
   }
 

@@ -21,7 +21,7 @@ final class LibraryEjbs {
   private final Queue<Class<?>> beansWithoutView = new ConcurrentLinkedQueue<>();
 
   static boolean includes(Class<?> type) {
-    return type.getName().startsWith("org.justonce.") && HostApplication.isSessionBean(type);
+    return type.getName().startsWith("org.justonce.") && SessionBeans.isAnnotated(type);
   }
 
   /**

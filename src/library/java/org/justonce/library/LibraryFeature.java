@@ -5,7 +5,6 @@ import jakarta.ws.rs.core.Configuration;
 import jakarta.ws.rs.core.Feature;
 import jakarta.ws.rs.core.FeatureContext;
 import java.util.List;
-import java.util.stream.Stream;
 import org.justonce.idempotency.AnswerRecorder;
 import org.justonce.idempotency.IdempotencyFilter;
 import org.justonce.idempotency.KeyActionFilter;
@@ -20,18 +19,7 @@ import org.justonce.platform.ReflectionCheck;
  */
 public class LibraryFeature implements Feature {
 
-  /**
-   * The providers that are required only to emulate library version 1.0.0. Applications written for
-   * earlier releases do not list them in {@code getClasses()}.
-   */
-  static final List<Class<?>> EARLY_PROVIDERS =
-      List.of(EarlyFilters.CallerFilter.class, EarlyFilters.ClaimFilter.class);
-
-  /** The providers that are required only to emulate library version 1.1.0. */
-  static final List<Class<?>> EARLY_RECORDERS =
-      List.of(EarlyFilters.StatusRecorder.class, EarlyFilters.BodyRecorder.class);
-
-  /** All other providers in the library's jar. */
+  /** The providers in the library's jar. */
   static final List<Class<?>> PROVIDERS =
       List.of(
           AnswerRecorder.class,
@@ -56,9 +44,8 @@ public class LibraryFeature implements Feature {
         isJersey
             ? "org.glassfish.jersey.server.ContainerResponse isMappedFromException"
             : "org.jboss.resteasy.core.SynchronousDispatcher writeException",
-        "A resource that is no CDI bean may commit after an exception.");
-    Stream.of(PROVIDERS, EARLY_PROVIDERS, EARLY_RECORDERS)
-        .flatMap(List::stream)
+        "An EJB that CDI does not intercept may commit after an exception.");
+    PROVIDERS.stream()
         .filter(provider -> !configuration.isRegistered(provider))
         .forEach(context::register);
     return true;

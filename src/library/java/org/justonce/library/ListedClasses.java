@@ -47,16 +47,7 @@ final class ListedClasses {
     if (!needed || listedClasses.contains(LibraryFeature.class)) {
       return List.of();
     }
-    if (Compatibility.isVersion110Configured()
-        && !listedClasses.containsAll(LibraryFeature.EARLY_RECORDERS)) {
-      Warnings.logOnce(
-          "Response filters and writer interceptors do not run as in version 1.1.0. Add "
-              + LibraryFeature.class.getName()
-              + " to the classes that your Application lists.");
-    }
-    List<Class<?>> earlyProviders =
-        Compatibility.isVersion100Configured() ? LibraryFeature.EARLY_PROVIDERS : List.of();
-    return Stream.concat(LibraryFeature.PROVIDERS.stream(), earlyProviders.stream())
+    return LibraryFeature.PROVIDERS.stream()
         .filter(provider -> !listedClasses.contains(provider))
         .map(Class::getName)
         .toList();

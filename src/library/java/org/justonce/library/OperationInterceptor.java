@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * exceptions of all other methods. Runs outside the operation's transaction interceptor.
  */
 @Interceptor
-@AnswersFailures
+@IdempotentOperation
 @Priority(Interceptor.Priority.PLATFORM_BEFORE + 1)
 class OperationInterceptor implements Serializable {
 
@@ -46,6 +46,7 @@ class OperationInterceptor implements Serializable {
       }
       return call.proceed();
     }
+    routedOperation.requireTransactionOfKey();
     try {
       return call.proceed();
     } catch (Exception e) {

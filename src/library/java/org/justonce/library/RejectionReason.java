@@ -17,24 +17,10 @@ enum RejectionReason {
           + " not found. Declare the listener org.justonce.library.WebModuleSetup in web.xml."),
   LATE_LOGIN(
       "its caller or tenant was set after the key was claimed. Set both in a request filter with"
-          + " @Priority(Priorities.AUTHENTICATION)."
-          + Compatibility.V1_0_HINT),
-  OWN_TRANSACTION(
-      "it uses a UserTransaction or calls a bean that forbids a transaction, but with a key it runs"
-          + " in the transaction of the key. Use @Transactional with its default type instead."),
-  CAUGHT_FAILURE(
-      "it went on after a bean had thrown, which marks the transaction of the key for rollback. Let"
-          + " the exception end the operation, or declare it harmless by"
-          + " @Transactional(dontRollbackOn = ...) or @ApplicationException."),
-  UNSAVED_CHANGE(
-      "it changed an entity outside its transactional beans, and the change concerns a relationship, or"
-          + " a query or a bean may have used the old value. To save the change, put @Transactional on"
-          + " the operation. Otherwise change a copy."
-          + Compatibility.V1_0_HINT),
-  CHANGE_OUTSIDE_BEANS(
-      "it changed or persisted an entity outside its transactional beans. To save the change, put"
-          + " @Transactional on the operation. Otherwise change a copy."
-          + Compatibility.V1_1_IS_SET);
+          + " @Priority(Priorities.AUTHENTICATION)."),
+  NO_TRANSACTION(
+      "it does not share a transaction with its key. Let the container create the resource, as a CDI bean with"
+          + " @Transactional or as an EJB, and give it no other transaction type than REQUIRED in ejb-jar.xml.");
 
   private static final Log LOG = Log.of(RejectionReason.class);
 

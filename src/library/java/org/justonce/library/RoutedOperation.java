@@ -1,23 +1,18 @@
 package org.justonce.library;
 
-import jakarta.ejb.EJBException;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.PersistenceException;
 import jakarta.servlet.http.HttpServletRequest;
-import jakarta.transaction.InvalidTransactionException;
-import jakarta.transaction.NotSupportedException;
 import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.container.ResourceInfo;
 import jakarta.ws.rs.ext.ExceptionMapper;
 import jakarta.ws.rs.ext.Providers;
 import java.lang.reflect.Method;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.platform.AnswerException;
@@ -28,7 +23,6 @@ import org.justonce.platform.FailureAnswer;
 import org.justonce.platform.Log;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
-import org.justonce.platform.StoreFailure;
 
 /**
  * The state of the idempotent resource method that the current request was routed to. Decides
@@ -38,8 +32,6 @@ import org.justonce.platform.StoreFailure;
 class RoutedOperation {
 
   private static final Log LOG = Log.of(RoutedOperation.class);
-
-  private static final int MAX_CAUSES = 100;
 
   /** The exception mappers that servers use when the application has none. */
   private static final Set<String> DEFAULT_MAPPERS =
@@ -51,6 +43,7 @@ class RoutedOperation {
   @Inject private EffectCheck retrySafety;
 
   @Inject private BeanCallTrackers trackers;
+  @Inject private HostApplication application;
 
   @Inject
   @ConfigProperty(name = "justonce.idempotency.key-required", defaultValue = "false")
@@ -58,13 +51,13 @@ class RoutedOperation {
 
   private Caller caller;
   private HttpServletRequest request;
+  private Class<?> resourceClass;
   private Method method;
   private Providers providers;
   private Optional<BeanCallTracker> tracker = Optional.empty();
   private boolean hasKey;
   private Thread admittedThread;
-  private Exception failure;
-  private boolean failureUnmapped;
+  private boolean hasThrown;
 
   /** Called just before the idempotency filter runs. */
   void setCaller(Caller caller) {
@@ -75,23 +68,21 @@ class RoutedOperation {
   void begin(
       HttpServletRequest request, ResourceInfo resource, Providers providers, boolean hasKey) {
     this.request = request;
+    this.resourceClass = resource.getResourceClass();
     this.method = resource.getResourceMethod();
     this.providers = providers;
     this.hasKey = hasKey;
     retrySafety.operationBegins(request);
     if (caller != null) {
       admittedThread = Thread.currentThread();
-      tracker = hasKey ? trackers.begin(method, requiresKey(resource)) : Optional.empty();
+      tracker = hasKey ? trackers.begin(method, requiresKey()) : Optional.empty();
     }
   }
 
-  private boolean requiresKey(ResourceInfo resource) {
+  private boolean requiresKey() {
     return keyRequired
         || Optional.ofNullable(method.getAnnotation(Idempotent.class))
-            .or(
-                () ->
-                    Optional.ofNullable(
-                        resource.getResourceClass().getAnnotation(Idempotent.class)))
+            .or(() -> Optional.ofNullable(resourceClass.getAnnotation(Idempotent.class)))
             .filter(Idempotent::keyRequired)
             .isPresent();
   }
@@ -105,28 +96,26 @@ class RoutedOperation {
     return hasKey;
   }
 
+  /**
+   * Rejects a request whose operation is about to run outside the key's transaction. A descriptor
+   * can cause that for an EJB, and the check at the start reads only annotations.
+   */
+  void requireTransactionOfKey() {
+    if (tracker.isPresent()
+        && !tracker.get().wasOperationCalled()
+        && trackers.current().isEmpty()) {
+      throw RejectionReason.NO_TRANSACTION.reject(method);
+    }
+  }
+
   /** Records the exception of an idempotent method, and returns the exception to throw instead. */
   Exception translateFailure(Method calledMethod, Exception thrown) {
-    if (calledMethod.getName().equals(method.getName())) {
-      failure = thrown;
-    }
+    hasThrown |= calledMethod.getName().equals(method.getName());
     // The EJB container needs the original exception to decide whether to commit.
-    if (HostApplication.isSessionBean(calledMethod.getDeclaringClass())) {
+    if (SessionBeans.isAnnotated(calledMethod.getDeclaringClass())
+        || !needsLibraryResponse(calledMethod, thrown)) {
       return thrown;
     }
-    // Payara's mappers fail on both kinds of exception. end() chooses the final response.
-    if (tracker.isPresent()
-        && (failedBecauseTransactionExists()
-            || (thrown instanceof EJBException && hasCaughtRollbackCause(tracker.get())))) {
-      failureUnmapped = true;
-      return new AnswerException(LibraryProblem.unsupported().toResponse());
-    }
-    if (!needsLibraryResponse(calledMethod, thrown)) {
-      return thrown;
-    }
-    failureUnmapped =
-        causes()
-            .noneMatch(t -> t instanceof ProblemException || t instanceof WebApplicationException);
     return new AnswerException(new FailureAnswer(request, database, retrySafety, LOG).to(thrown));
   }
 
@@ -142,54 +131,30 @@ class RoutedOperation {
     }
     BeanCallTracker endedTracker = tracker.get();
     tracker = Optional.empty();
-    if (endedTracker.wasEndedByTheOperation()) {
-      return Optional.of(reject(RejectionReason.OWN_TRANSACTION, false));
-    }
-    boolean continuedAfterFailure =
-        hasCaughtRollbackCause(endedTracker)
-            && (status < 400 || failureUnmapped || endedTracker.wasBeanCalledAfterRollbackMark());
-    boolean thrown = status >= 400 && (failure != null || mapped.getAsBoolean());
-    Optional<RejectionReason> reason;
     try {
-      reason = endedTracker.end(request, status, thrown, causes().toList());
+      endedTracker.end(request, status, status >= 400 && (hasThrown || mapped.getAsBoolean()));
     } catch (PersistenceException e) {
       return Optional.of(
           (Problem) new FailureAnswer(request, database, retrySafety, LOG).to(e).getEntity());
     }
     if (caller.wasReplacedBy(currentCaller.get())) {
-      reason = Optional.of(RejectionReason.LATE_LOGIN);
-    } else if (failedBecauseTransactionExists()) {
-      reason = Optional.of(RejectionReason.OWN_TRANSACTION);
-    } else if (continuedAfterFailure) {
-      reason = Optional.of(RejectionReason.CAUGHT_FAILURE);
+      return Optional.of(reject(RejectionReason.LATE_LOGIN));
     }
-    return reason.map(found -> reject(found, retrySafety.isRepeatable(request)));
+    // The start cannot see that the application creates a bean's class with "new".
+    if (status < 400 && !endedTracker.wasOperationCalled() && !mayBeSessionBean()) {
+      return Optional.of(reject(RejectionReason.NO_TRANSACTION));
+    }
+    return Optional.empty();
   }
 
-  /** What the operation has thrown, and its causes. */
-  private Stream<Throwable> causes() {
-    return Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
-        .limit(MAX_CAUSES);
+  /** An EJB has its transaction even where the server applies no CDI interceptor to it. */
+  private boolean mayBeSessionBean() {
+    return resourceClass.isInterface() || application.sessionBeans().includes(resourceClass);
   }
 
-  private boolean failedBecauseTransactionExists() {
-    return causes()
-        .anyMatch(
-            t -> t instanceof NotSupportedException || t instanceof InvalidTransactionException);
-  }
-
-  /** Whether the operation caught a bean's rollback exception, temporary database errors aside. */
-  private boolean hasCaughtRollbackCause(BeanCallTracker calls) {
-    return calls
-        .rollbackCause()
-        .filter(cause -> database.classify(cause) == StoreFailure.OTHER)
-        .filter(cause -> causes().noneMatch(cause::equals))
-        .isPresent();
-  }
-
-  private Problem reject(RejectionReason reason, boolean hadNoEffect) {
+  private Problem reject(RejectionReason reason) {
     reason.log(method);
-    return hadNoEffect
+    return retrySafety.isRepeatable(request)
         ? LibraryProblem.unsupported()
         : Problem.of(
             CommonProblem.EFFECT_UNKNOWN,

@@ -2,115 +2,95 @@ package org.justonce.library;
 
 import jakarta.ejb.ApplicationException;
 import jakarta.ejb.TransactionAttribute;
-import jakarta.ejb.TransactionAttributeType;
 import jakarta.ejb.TransactionManagement;
 import jakarta.ejb.TransactionManagementType;
-import jakarta.enterprise.inject.spi.AnnotatedMethod;
-import jakarta.enterprise.inject.spi.AnnotatedType;
+import jakarta.enterprise.inject.Stereotype;
+import jakarta.interceptor.InterceptorBinding;
 import jakarta.interceptor.InvocationContext;
 import jakarta.transaction.Transactional;
+import jakarta.transaction.Transactional.TxType;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reads a bean's declarations: for which methods the container begins a transaction if there is
- * none, and which exceptions let it commit.
+ * Reads a bean's declarations: in which transaction the container runs a method, and which
+ * exceptions let it commit.
  */
 final class TransactionBoundaries {
 
-  private static final Pattern BEAN_CLASS =
-      Pattern.compile("<ejb-class>\\s*(\\S+?)\\s*</ejb-class>");
+  private TransactionBoundaries() {}
 
-  private final Map<ClassLoader, Set<String>> declaredBeans = new ConcurrentHashMap<>();
-
-  /** Whether an annotation or an {@code ejb-jar.xml} declares the class as a session bean. */
-  boolean isSessionBean(Class<?> type) {
-    return HostApplication.isSessionBean(type)
-        || (type.getClassLoader() != null
-            && declaredBeans
-                .computeIfAbsent(type.getClassLoader(), TransactionBoundaries::ejbClassNamesIn)
-                .contains(type.getName())
-            && Stream.of(type.getInterfaces()).noneMatch(TransactionBoundaries::isMessageListener));
-  }
-
-  private static boolean isMessageListener(Class<?> interfaceType) {
-    return interfaceType.getName().endsWith("MessageListener");
-  }
-
-  private static Set<String> ejbClassNamesIn(ClassLoader module) {
-    return Descriptors.find(module, "ejb-jar.xml", BEAN_CLASS).stream()
-        .map(found -> found.group(1))
-        .collect(Collectors.toSet());
-  }
-
-  /** Uses the annotations that CDI sees, which other extensions may have changed. */
-  boolean requiresTransaction(AnnotatedType<?> bean, AnnotatedMethod<?> method) {
-    return requiresTransaction(
-        bean.getJavaClass(),
-        bean.getAnnotations(),
-        method.getJavaMember(),
-        method.getAnnotations());
-  }
-
-  /** Uses the annotations in the class file. */
-  boolean requiresTransaction(Class<?> bean, Method method) {
-    return requiresTransaction(
-        bean, List.of(bean.getAnnotations()), method, List.of(method.getAnnotations()));
-  }
-
-  private boolean requiresTransaction(
-      Class<?> bean,
-      Collection<Annotation> beanAnnotations,
+  /**
+   * The transaction type that the annotations give to a method of a CDI bean or session bean.
+   *
+   * @return empty if the container manages no transaction for the method
+   */
+  static Optional<TxType> typeOf(
       Method method,
-      Collection<Annotation> methodAnnotations) {
+      Collection<Annotation> methodAnnotations,
+      Collection<Annotation> beanAnnotations,
+      boolean isSessionBean) {
     int modifiers = method.getModifiers();
     if (Modifier.isPrivate(modifiers)
         || Modifier.isStatic(modifiers)
         || Modifier.isFinal(modifiers)
         || method.getDeclaringClass() == Object.class) {
-      return false;
+      return Optional.empty();
     }
-    if (!isSessionBean(bean)) {
+    if (!isSessionBean) {
       return find(Transactional.class, methodAnnotations, beanAnnotations)
-          .filter(found -> found.value() == Transactional.TxType.REQUIRED)
-          .isPresent();
+          .map(Transactional::value);
     }
-    return Modifier.isPublic(modifiers)
-        && find(TransactionManagement.class, List.of(), beanAnnotations)
-            .map(found -> found.value() == TransactionManagementType.CONTAINER)
-            .orElse(true)
-        && find(
+    if (!Modifier.isPublic(modifiers)
+        || find(TransactionManagement.class, List.of(), beanAnnotations)
+            .filter(found -> found.value() == TransactionManagementType.BEAN)
+            .isPresent()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        find(
                 TransactionAttribute.class,
                 methodAnnotations,
                 List.of(method.getDeclaringClass().getAnnotations()))
-            .map(found -> found.value() == TransactionAttributeType.REQUIRED)
-            .orElse(true);
+            .map(found -> TxType.valueOf(found.value().name()))
+            .orElse(TxType.REQUIRED));
   }
 
-  /** The annotation of the method, else that of its class. Either may come from a stereotype. */
+  /** The annotation of the method, else that of its class. */
   private static <A extends Annotation> Optional<A> find(
       Class<A> type,
       Collection<Annotation> methodAnnotations,
       Collection<Annotation> classAnnotations) {
-    return Stream.of(methodAnnotations, classAnnotations)
-        .flatMap(
-            all ->
-                Stream.concat(
-                    all.stream(),
-                    all.stream().map(one -> one.annotationType().getAnnotation(type))))
-        .filter(type::isInstance)
-        .map(type::cast)
-        .findFirst();
+    return find(type, methodAnnotations).or(() -> find(type, classAnnotations));
+  }
+
+  /** The annotation itself, else one that stereotypes or interceptor bindings declare. */
+  private static <A extends Annotation> Optional<A> find(
+      Class<A> type, Collection<Annotation> annotations) {
+    Deque<Annotation> candidates = new ArrayDeque<>(annotations);
+    Set<Class<?>> expanded = new HashSet<>();
+    while (!candidates.isEmpty()) {
+      Annotation candidate = candidates.remove();
+      if (type.isInstance(candidate)) {
+        return Optional.of(type.cast(candidate));
+      }
+      Class<?> declaration = candidate.annotationType();
+      if ((declaration.isAnnotationPresent(Stereotype.class)
+              || declaration.isAnnotationPresent(InterceptorBinding.class))
+          && expanded.add(declaration)) {
+        candidates.addAll(List.of(declaration.getAnnotations()));
+      }
+    }
+    return Optional.empty();
   }
 
   /** Whether the called bean names the exception in {@code dontRollbackOn}. */

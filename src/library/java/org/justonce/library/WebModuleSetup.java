@@ -48,12 +48,22 @@ public class WebModuleSetup implements ServletContainerInitializer, ServletConte
     ContainerCheck.requireContainer();
     if (annotatedClasses != null) {
       annotatedClasses.forEach(AnnotatedOperations::requireNoneMisplaced);
-      TransactionBoundaries boundaries = new TransactionBoundaries();
-      annotatedClasses.forEach(
-          type -> AnnotatedOperations.warnIfNotTransactional(type, boundaries));
+      requireTransactions(annotatedClasses);
     }
     setUp(module);
     module.addListener(new StartListener());
+  }
+
+  private static void requireTransactions(Set<Class<?>> classes) {
+    SessionBeans sessionBeans = new SessionBeans();
+    TransactionCheck check = new TransactionCheck();
+    classes.forEach(type -> check.checkUnlessBean(type, sessionBeans.isSessionBean(type)));
+    check
+        .failure()
+        .ifPresent(
+            failure -> {
+              throw failure;
+            });
   }
 
   @Override

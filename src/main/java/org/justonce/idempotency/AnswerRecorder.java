@@ -19,13 +19,9 @@ import jakarta.ws.rs.ext.WriterInterceptorContext;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.platform.AnswerException;
-import org.justonce.platform.Log;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StandaloneMode;
@@ -43,15 +39,6 @@ import org.justonce.platform.StandaloneMode;
 @ApplicationScoped
 @Priority(Integer.MIN_VALUE)
 public class AnswerRecorder implements ContainerResponseFilter, WriterInterceptor {
-
-  private static final Log LOG = Log.of(AnswerRecorder.class);
-
-  private static final String ROLLED_BACK_BY_A_FILTER =
-      " was rolled back, because a response filter set an error status. To ignore filters with a"
-          + " priority below Priorities.USER, set justonce.idempotency.compatibility=1.1.0.";
-
-  /** The names of the operations for which that warning was logged. */
-  private final Set<String> rolledBackByAFilter = ConcurrentHashMap.newKeySet();
 
   @Context private HttpServletRequest request;
 
@@ -81,37 +68,17 @@ public class AnswerRecorder implements ContainerResponseFilter, WriterIntercepto
           FinishedResponse.replaying(state.replayedResponse, state.replayedResponse.isVerbatim());
       state.servletOutput.ifPresent(output -> output.replay(state.replayedResponse));
     } else if (state.hasClaimedKey()) {
-      if (state.earlyResponse == null) {
-        noteFilteredResponse(state, response);
+      state.call.answering(response);
+      state.servletOutput.ifPresent(output -> output.mergeInto(response));
+      // No writer interceptor runs for a response without an entity.
+      if (!response.hasEntity()) {
+        state.finishedResponse = complete(state, null, new byte[0]).orElse(null);
       }
-      completeIfEmpty(state);
     } else if (state.finishedResponse == null) {
       state.servletOutput.ifPresent(output -> output.sendWith(response));
     }
     if (state.finishedResponse != null) {
       state.finishedResponse.restore(response, storedHeaders.names());
-    }
-  }
-
-  private void noteFilteredResponse(ProtectedRequest state, ContainerResponseContext response) {
-    ProtectedCall call = state.call;
-    call.answering(response);
-    if (state.recordsEarly) {
-      call.ignoreOperationStatus();
-    }
-    if (responsesMayBeRewritten
-        && call.isStored(call.operationStatus())
-        && !call.isStored(response.getStatus())
-        && rolledBackByAFilter.add(call.operation().name())) {
-      LOG.warn(call.operation().name() + ROLLED_BACK_BY_A_FILTER);
-    }
-    state.servletOutput.ifPresent(output -> output.mergeInto(response));
-  }
-
-  /** No writer interceptor runs for a response without an entity. */
-  private void completeIfEmpty(ProtectedRequest state) {
-    if (!state.call.response().hasEntity()) {
-      state.finishedResponse = complete(state, null, new byte[0]).orElse(null);
     }
   }
 
@@ -127,53 +94,13 @@ public class AnswerRecorder implements ContainerResponseFilter, WriterIntercepto
     }
   }
 
-  /** Announces that subclasses call {@link #filterEarly} and {@link #writeEarly}. */
-  protected void recordEarly() {
-    ProtectedRequest.of(request).recordsEarly = true;
-  }
-
-  /** Fixes the status and headers that decide and are stored, whatever later filters change. */
-  protected void filterEarly(ContainerResponseContext response) {
-    ProtectedRequest state = ProtectedRequest.of(request);
-    if (state.recordsEarly && state.replayedResponse != null) {
-      // The stored response has the work of the earlier filters already.
-      FinishedResponse.replaying(state.replayedResponse, true)
-          .restore(response, storedHeaders.names());
-    } else if (state.recordsEarly && state.hasClaimedKey()) {
-      noteFilteredResponse(state, response);
-      state.earlyResponse = statusAndHeaders(response);
-      completeIfEmpty(state);
-      if (state.hasClaimedKey() && response.getEntity() instanceof Problem) {
-        calls.rollBackIfFailed(request);
-      }
-    }
-  }
-
-  /** Fixes the body that is stored, whatever the outer writer interceptors make of it. */
-  protected void writeEarly(WriterInterceptorContext context) throws IOException {
-    ProtectedRequest state = ProtectedRequest.of(request);
-    if (state.recordsEarly && state.replayedResponse != null) {
-      byte[] body = GzipCoding.encodeLike(write(context).bytes(), state.replayedResponse.body());
-      context.getOutputStream().write(body);
-    } else if (state.recordsEarly && state.hasClaimedKey()) {
-      state.earlyBody = write(context);
-      context.getOutputStream().write(state.earlyBody.bytes());
-    } else {
-      context.proceed();
-    }
-  }
-
   private void recordAndSend(ProtectedRequest state, WriterInterceptorContext context)
       throws IOException {
     ProtectedCall call = state.call;
     BoundedBuffer buffer = write(context);
     byte[] written = buffer.bytes();
-    BoundedBuffer recorded = Objects.requireNonNullElse(state.earlyBody, buffer);
-    boolean whole = !buffer.isOverLimit() && !recorded.isOverLimit();
-    byte[] body = state.earlyBody == null ? written : recorded.bytes();
-    if (whole && hasNegotiatedGzip(call)) {
-      body = GzipCoding.decode(body);
-    }
+    boolean whole = !buffer.isOverLimit();
+    byte[] body = whole && hasNegotiatedGzip(call) ? GzipCoding.decode(written) : written;
     Optional<FinishedResponse> other =
         whole && body.length <= maxResponseBytes
             ? complete(state, context.getMediaType(), body)
@@ -209,7 +136,7 @@ public class AnswerRecorder implements ContainerResponseFilter, WriterIntercepto
   private Optional<FinishedResponse> complete(
       ProtectedRequest state, MediaType mediaType, byte[] body) {
     ProtectedCall call = state.call;
-    StoredAnswer answer = answer(state, mediaType, body);
+    StoredAnswer answer = answer(call, mediaType, body);
     Optional<FinishedResponse> other;
     try {
       other =
@@ -258,12 +185,13 @@ public class AnswerRecorder implements ContainerResponseFilter, WriterIntercepto
    *
    * @param mediaType which the writer may have chosen after the response filters ran; null for none
    */
-  private StoredAnswer answer(ProtectedRequest state, MediaType mediaType, byte[] body) {
-    ProtectedCall call = state.call;
-    boolean early = state.earlyResponse != null;
-    StoredAnswer response = early ? state.earlyResponse : statusAndHeaders(call.response());
-    List<StoredAnswer.Header> headers = new ArrayList<>(response.headers());
-    if (mediaType != null && !response.hasHeader(HttpHeaders.CONTENT_TYPE)) {
+  private StoredAnswer answer(ProtectedCall call, MediaType mediaType, byte[] body) {
+    ContainerResponseContext response = call.response();
+    List<StoredAnswer.Header> headers =
+        new ArrayList<>(storedHeaders.of(response.getStringHeaders()));
+    if (mediaType != null
+        && headers.stream()
+            .noneMatch(header -> header.name().equalsIgnoreCase(HttpHeaders.CONTENT_TYPE))) {
       headers.add(new StoredAnswer.Header(HttpHeaders.CONTENT_TYPE, mediaType.toString()));
     }
     Optional<ShownOnce> secrets = body.length == 0 ? Optional.empty() : call.secrets();
@@ -272,16 +200,11 @@ public class AnswerRecorder implements ContainerResponseFilter, WriterIntercepto
     if (hasNegotiatedGzip(call) || verbatim.isEmpty()) {
       headers.removeIf(header -> header.name().equalsIgnoreCase(HttpHeaders.CONTENT_ENCODING));
     }
-    if (responsesMayBeRewritten && verbatim.isPresent() && !early) {
+    if (responsesMayBeRewritten && verbatim.isPresent()) {
       headers.add(StoredAnswer.VERBATIM);
     }
     return new StoredAnswer(
-        response.status(), headers, verbatim.orElseGet(() -> secrets.orElseThrow().recorded()));
-  }
-
-  private StoredAnswer statusAndHeaders(ContainerResponseContext response) {
-    return new StoredAnswer(
-        response.getStatus(), storedHeaders.of(response.getStringHeaders()), new byte[0]);
+        response.getStatus(), headers, verbatim.orElseGet(() -> secrets.orElseThrow().recorded()));
   }
 
   private static boolean hasNegotiatedGzip(ProtectedCall call) {

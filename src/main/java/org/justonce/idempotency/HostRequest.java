@@ -7,16 +7,6 @@ public final class HostRequest {
 
   private HostRequest() {}
 
-  /** Sets the key namespace that version 1.0.0 used for this caller, if it has changed since. */
-  public static void setFormerScope(HttpServletRequest request, String scope) {
-    ProtectedRequest.of(request).formerScope = scope;
-  }
-
-  /** Whether a response with this status commits and is stored for replay by default. */
-  public static boolean isStored(int status) {
-    return ProtectedCalls.isStored(status);
-  }
-
   /** Makes any 4xx response commit and be stored, even if its status normally frees the key. */
   public static void storeEachRejection(HttpServletRequest request) {
     ProtectedCall.of(request).storeEachRejection();

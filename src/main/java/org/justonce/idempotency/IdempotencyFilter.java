@@ -139,24 +139,27 @@ public class IdempotencyFilter implements ContainerRequestFilter {
         awaitEnd(concurrent.get(), operation, claim, patience);
         continue;
       }
-      ClaimResult result = calls.beginAndClaim(request, operation, claim);
-      if (result instanceof ClaimResult.Claimed) {
-        ProtectedRequest.of(request).servletOutput.ifPresent(ServletOutput::hold);
-        return;
-      }
-      if (result instanceof ClaimResult.Completed completed) {
-        conflicts.requireSameRequest(completed.fingerprint(), claim.fingerprint());
-        replay(context, completed.answer());
-        return;
-      }
-      if (result instanceof ClaimResult.Expired) {
-        throw IdempotencyProblem.keyExpired();
-      }
-      if (((ClaimResult.Running) result).otherRequest()) {
-        throw conflicts.reused();
-      }
-      if (!patience.pause()) {
-        throw conflicts.inProgress(operation, Duration.ZERO);
+      switch (calls.beginAndClaim(request, operation, claim)) {
+        case ClaimResult.Claimed _ -> {
+          ProtectedRequest.of(request).servletOutput.ifPresent(ServletOutput::hold);
+          return;
+        }
+        case ClaimResult.Completed completed -> {
+          conflicts.requireSameRequest(completed.fingerprint(), claim.fingerprint());
+          replay(context, completed.answer());
+          return;
+        }
+        case ClaimResult.Running(boolean otherRequest) -> {
+          if (otherRequest) {
+            throw conflicts.reused();
+          }
+          if (!patience.pause()) {
+            throw conflicts.inProgress(operation, Duration.ZERO);
+          }
+        }
+        case ClaimResult.Expired _ -> throw IdempotencyProblem.keyExpired();
+        case ClaimResult.Abandoned _ ->
+            throw new IllegalStateException("An operation's claim takes an abandoned key over");
       }
     }
   }

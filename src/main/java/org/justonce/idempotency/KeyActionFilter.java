@@ -40,8 +40,7 @@ public class KeyActionFilter implements ContainerResponseFilter {
     if (claimed) {
       call.operationResponded(response);
       // Any other entity may still need the transaction while it is written.
-      if ((!response.hasEntity() || response.getEntity() instanceof Problem)
-          && !ProtectedRequest.of(request).recordsEarly) {
+      if (!response.hasEntity() || response.getEntity() instanceof Problem) {
         calls.rollBackIfFailed(request);
       }
     }

@@ -22,7 +22,6 @@ final class ProtectedCall {
   private boolean storesEachRejection;
   private OperationResponse ofOperation;
   private ContainerResponseContext response;
-  private int operationStatus;
   private int filteredStatus;
 
   private ProtectedCall(ProtectedOperation operation, KeyClaim claim, FairQueue.Permit permit) {
@@ -109,7 +108,6 @@ final class ProtectedCall {
   /** Notes the response before the application's usual response filters. */
   void operationResponded(ContainerResponseContext unfiltered) {
     ofOperation = OperationResponse.of(unfiltered);
-    operationStatus = unfiltered.getStatus();
   }
 
   /** Notes the response after all response filters, before its body is written. */
@@ -121,13 +119,8 @@ final class ProtectedCall {
     }
   }
 
-  /** Lets the status after the filters decide alone, as in version 1.1.0. */
-  void ignoreOperationStatus() {
-    operationStatus = filteredStatus;
-  }
-
   int operationStatus() {
-    return operationStatus;
+    return ofOperation.status();
   }
 
   /** The status after the response filters. One in the servlet response does not count. */

@@ -38,7 +38,6 @@ class ProtectedCalls {
   @Inject private Outcomes outcomes;
   @Inject private Pace pace;
   @Inject private EffectCheck effect;
-  @Inject private FormerScope formerScope;
   @Inject private SecondAttempts secondAttempts;
 
   /** Whether an answer with this status is the result of its request. */
@@ -83,7 +82,7 @@ class ProtectedCalls {
     ProtectedRequest.of(request).call = call;
     EffectCheck.expect(request, claim.isLeased() ? OnFailure.REPEATABLE : OnFailure.ROLLED_BACK);
     try {
-      return formerScope.check(request, claim).orElseGet(() -> claim(call));
+      return claim(call);
     } finally {
       if (!call.isClaimed()) {
         end(request);
@@ -106,20 +105,24 @@ class ProtectedCalls {
   private ClaimResult claim(ProtectedCall call) {
     long asked = System.nanoTime();
     ClaimResult result = transaction.claim(call.claim(), answered.mayHave(call.key()));
-    if (result instanceof ClaimResult.Claimed) {
-      call.claimed();
-      running.claimed(call.claim());
-      if (call.claim().isLeased()) {
-        leases.keep(call.claim());
+    switch (result) {
+      case ClaimResult.Claimed _ -> {
+        call.claimed();
+        running.claimed(call.claim());
+        if (call.claim().isLeased()) {
+          leases.keep(call.claim());
+        }
       }
-    } else if (result instanceof ClaimResult.Completed completed) {
-      answered.saw(call.key());
-      recent.remember(
-          call.key(),
-          completed.fingerprint(),
-          completed.answer(),
-          completed.remaining(),
-          Duration.ofNanos(System.nanoTime() - asked));
+      case ClaimResult.Completed(var fingerprint, var answer, var remaining) -> {
+        answered.saw(call.key());
+        recent.remember(
+            call.key(),
+            fingerprint,
+            answer,
+            remaining,
+            Duration.ofNanos(System.nanoTime() - asked));
+      }
+      case ClaimResult.Running _, ClaimResult.Expired _, ClaimResult.Abandoned _ -> {}
     }
     return result;
   }
@@ -231,16 +234,19 @@ class ProtectedCalls {
       transaction.begin();
       return Optional.empty();
     }
-    ClaimResult result = transaction.claim(call.claim(), false);
-    if (result instanceof ClaimResult.Claimed) {
-      return Optional.empty();
-    }
-    if (result instanceof ClaimResult.Completed completed
-        && completed.fingerprint().isSameAs(call.claim().fingerprint())) {
-      outcomes.count(ApiOutcome.REPLAYED);
-      return Optional.of(FinishedResponse.replaying(completed.answer(), true));
-    }
-    throw takenOver();
+    return switch (transaction.claim(call.claim(), false)) {
+      case ClaimResult.Claimed _ -> Optional.empty();
+      case ClaimResult.Completed completed
+          when completed.fingerprint().isSameAs(call.claim().fingerprint()) -> {
+        outcomes.count(ApiOutcome.REPLAYED);
+        yield Optional.of(FinishedResponse.replaying(completed.answer(), true));
+      }
+      case ClaimResult.Completed _,
+          ClaimResult.Running _,
+          ClaimResult.Expired _,
+          ClaimResult.Abandoned _ ->
+          throw takenOver();
+    };
   }
 
   private static ProblemException takenOver() {

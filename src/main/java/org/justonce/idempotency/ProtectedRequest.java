@@ -28,18 +28,6 @@ final class ProtectedRequest {
   /** What the operation puts into the servlet response; empty in Justonce's own WAR. */
   Optional<ServletOutput> servletOutput = Optional.empty();
 
-  /** Whether the response is stored at the priority of version 1.1.0, before the outer filters. */
-  boolean recordsEarly;
-
-  /** The status and stored headers at that priority, with an empty body; null until then. */
-  StoredAnswer earlyResponse;
-
-  /** The body before the outer writer interceptors have changed it; null until it is written. */
-  BoundedBuffer earlyBody;
-
-  /** The key namespace that version 1.0.0 used for this caller; null if it is unchanged. */
-  String formerScope;
-
   /** The concurrency permit of a request without idempotency protection; null for none. */
   FairQueue.Permit unprotectedPermit;
 

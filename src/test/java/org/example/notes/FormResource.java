@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.transaction.Transactional;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.FormParam;
 import jakarta.ws.rs.POST;
@@ -20,6 +21,7 @@ import org.justonce.idempotency.Idempotent;
 @Path("forms")
 @RequestScoped
 @Idempotent
+@Transactional
 @Produces("text/plain;charset=UTF-8")
 public class FormResource {
 

@@ -2,6 +2,7 @@ package org.example.notes;
 
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
+import jakarta.transaction.Transactional;
 import jakarta.ws.rs.Path;
 import org.justonce.idempotency.Idempotent;
 
@@ -9,6 +10,7 @@ import org.justonce.idempotency.Idempotent;
 @Path("stamps")
 @RequestScoped
 @Idempotent
+@Transactional
 public class StampResource implements Stamps {
 
   @Inject private Counter counter;

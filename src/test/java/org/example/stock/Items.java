@@ -60,9 +60,4 @@ public class Items {
   public Item save(Item item) {
     return entityManager.merge(item);
   }
-
-  @Transactional(Transactional.TxType.NEVER)
-  public String outsideAnyTransaction() {
-    return "outside";
-  }
 }

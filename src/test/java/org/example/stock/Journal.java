@@ -15,7 +15,7 @@ public class Journal {
   /** An event that is fired inside a transaction. */
   public record Added(String shelf, String name, Item item) {}
 
-  /** An event that is fired outside a transaction, and is therefore observed immediately. */
+  /** An event whose observer begins no new transaction itself. */
   public record Seen(String shelf, String name) {}
 
   @PersistenceContext(unitName = "stock")

@@ -19,4 +19,9 @@ public class Warehouse {
     item.setSecret("stored");
     return item;
   }
+
+  public void addAndRejectPin(String shelf, int status) {
+    items().add(shelf, "attempt");
+    throw new Pins.WrongPinException(status);
+  }
 }

@@ -150,19 +150,6 @@ class IdempotencyFilterTest {
     assertThat(send(node, request().from("ben").ofTenant("acme"))).isEqualTo(replayOfRun(1));
   }
 
-  @Test
-  void aResponseInTheCallersFormerScopeIsNeitherReplayedNorRunAgain() {
-    send(node, request().ofTenant("former"));
-    FakeExchange retry = request();
-    HostRequest.setFormerScope(retry.servletRequest(), "former");
-
-    Received response = send(node, retry);
-
-    assertThat(response.status()).isEqualTo(503);
-    assertThat(problemType(response)).isEqualTo("/problems/effect-unknown");
-    assertThat(runs).hasValue(1);
-  }
-
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void aKeyInProgressRejectsARetryAndAnotherRequestDifferently(boolean onSameNode) {

@@ -99,8 +99,7 @@ class AnnotatedOperationsTest {
   @ValueSource(classes = {Locator.class, OrderServlet.class})
   void anEndpointThatWouldRunUnprotectedStopsTheStart(Class<?> type) {
     assertThatThrownBy(() -> AnnotatedOperations.requireNoneMisplaced(type))
-        .hasMessageContainingAll(
-            type.getName(), "would protect nothing", "gateway", "compatibility=1.0.0");
+        .hasMessageContainingAll(type.getName(), "would protect nothing", "gateway");
   }
 
   @Test

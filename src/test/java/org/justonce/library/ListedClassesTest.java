@@ -10,7 +10,6 @@ import jakarta.ws.rs.ext.Provider;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.example.notes.NoteResource;
 import org.example.notes.NotesApplication;
 import org.example.notes.listing.ForgetfulApplication;
@@ -115,13 +114,6 @@ class ListedClassesTest {
                     .filter(type -> type.isAnnotatedWith(Provider.class))
                     .filter(type -> !type.isEquivalentTo(ThrowableMapper.class))
                     .map(JavaClass::getName))
-        .containsExactlyInAnyOrderElementsOf(
-            Stream.concat(
-                    PROVIDERS.stream(),
-                    Stream.concat(
-                            LibraryFeature.EARLY_PROVIDERS.stream(),
-                            LibraryFeature.EARLY_RECORDERS.stream())
-                        .map(Class::getName))
-                .toList());
+        .containsExactlyInAnyOrderElementsOf(PROVIDERS);
   }
 }

@@ -16,11 +16,12 @@ import org.example.stock.Item;
 import org.example.stock.Items;
 import org.example.stock.Items.ComplaintException;
 import org.example.stock.Journal;
+import org.example.stock.Pins;
 import org.example.stock.Warehouse;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.ProblemException;
 
-/** Runs a test's {@link Script} of steps for a REST operation. It starts no transaction itself. */
+/** Runs a test's {@link Script} of steps in the transaction of its caller. */
 @ApplicationScoped
 public class Clerk {
 
@@ -28,6 +29,7 @@ public class Clerk {
   @Inject private Instance<Warehouse> warehouse;
   @Inject private Instance<AuditedWarehouse> auditedWarehouse;
   @Inject private Finder itemStore;
+  @Inject private Pins pins;
   @Inject private Event<Journal.Seen> seenEvent;
 
   /**
@@ -36,17 +38,6 @@ public class Clerk {
    * @param firstItemId the id of the item named "first"
    */
   public Response runScript(String scriptText, String shelf, long firstItemId)
-      throws ComplaintException {
-    return runScript(scriptText, shelf, firstItemId, () -> {});
-  }
-
-  /** Runs the script in the caller's transaction, where a new item has no id until a flush. */
-  public Response runScriptInTransaction(String scriptText, String shelf, long firstItemId)
-      throws ComplaintException {
-    return runScript(scriptText, shelf, firstItemId, itemStore::flush);
-  }
-
-  private Response runScript(String scriptText, String shelf, long firstItemId, Runnable assignIds)
       throws ComplaintException {
     Script script = Script.valueOf(scriptText);
     Item item = Item.copyOf(firstItemId, shelf, "first");
@@ -59,12 +50,12 @@ public class Clerk {
         case ADD_BY_AUDITED_EJB -> item = auditedWarehouse.get().add(shelf, name);
         case ADD_AND_ANNOUNCE -> item = items.addAndFireEvent(shelf, name);
         case RENAME -> {
-          assignIds.run();
+          itemStore.flush(); // A new item has no id before that.
           item = items.rename(item.getId(), name);
         }
         case READ -> item = items.read(firstItemId);
-        case FIND_WITHOUT_TRANSACTION -> item = itemStore.find(firstItemId);
-        case COUNT_WITHOUT_TRANSACTION -> notes.append(' ').append(itemStore.count(shelf));
+        case FIND -> item = itemStore.find(firstItemId);
+        case COUNT -> notes.append(' ').append(itemStore.count(shelf));
         case HIDE_SECRET -> item.setSecret(null);
         case SAVE -> item = items.save(item);
         case ANNOUNCE -> seenEvent.fire(new Journal.Seen(shelf, name));
@@ -74,13 +65,36 @@ public class Clerk {
             throw new ProblemException(
                 CommonProblem.MALFORMED_REQUEST, failureOf(() -> items.addAndFail(shelf, name)));
         case CATCH_DUPLICATE -> {
-          if (!failureOf(() -> items.add(shelf, "taken")).isEmpty()) {
+          if (!failureOf(() -> addAndFlush(shelf, "taken")).isEmpty()) {
             return Response.status(409).build();
           }
         }
       }
     }
     return respondOrThrow(script.ending(), shelf, item, notes.toString());
+  }
+
+  private void addAndFlush(String shelf, String name) {
+    items.add(shelf, name);
+    itemStore.flush();
+  }
+
+  /**
+   * Has a PIN rejected.
+   *
+   * @param text a {@link Pins.Attempt}, the status, and "caught" to return it instead of throwing
+   */
+  public Response checkPin(String text, String shelf, long firstItemId) throws ComplaintException {
+    String[] words = text.split(" ", -1);
+    int status = Integer.parseInt(words[1]);
+    try {
+      pins.reject(Pins.Attempt.valueOf(words[0]), status, shelf, firstItemId);
+    } catch (Pins.WrongPinException e) {
+      if (!text.endsWith("caught")) {
+        throw e;
+      }
+    }
+    return Response.status(status).build();
   }
 
   private interface Work {
@@ -108,6 +122,8 @@ public class Clerk {
               .entity(item)
               .build();
       case RETURN_402 -> Response.status(402).type(MediaType.TEXT_PLAIN).entity(notes).build();
+      case RETURN_403 -> Response.status(403).build();
+      case RETURN_204 -> Response.noContent().build();
       case THROW_303 -> throw new RedirectionException(303, location);
       case THROW_400 -> throw new BadRequestException(Response.status(400).entity("bad").build());
       case THROW_MAPPED -> throw new Mappers.SoldOutException();

@@ -43,7 +43,7 @@ public class EffectResource {
   @Transactional
   public Response operation(@Context UriInfo uri, String script) throws Items.ComplaintException {
     appendEvent(uri).run();
-    Response response = scriptRunner.runScriptInTransaction(script, shelf(uri), initialItemId(uri));
+    Response response = scriptRunner.runScript(script, shelf(uri), initialItemId(uri));
     faultInjector.injectFault(requestedFault(uri));
     return response;
   }
@@ -86,7 +86,7 @@ public class EffectResource {
     return () -> {
       appendEvent.run();
       try {
-        scriptRunner.runScriptInTransaction(script, shelf, firstItemId);
+        scriptRunner.runScript(script, shelf, firstItemId);
       } catch (Items.ComplaintException e) {
         EffectResource.<RuntimeException>throwUndeclared(e);
       }

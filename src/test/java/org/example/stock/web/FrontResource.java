@@ -1,7 +1,6 @@
 package org.example.stock.web;
 
 import jakarta.enterprise.context.RequestScoped;
-import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -15,7 +14,6 @@ import org.eclipse.microprofile.config.ConfigProvider;
 public class FrontResource {
 
   @Inject private ItemResource resource;
-  @Inject private Instance<EjbResource> ejb;
 
   /** Returns the test's name for the way in which this deployment is packaged. */
   @GET
@@ -23,11 +21,10 @@ public class FrontResource {
     return ConfigProvider.getConfig().getValue("stock.layout", String.class);
   }
 
-  /** Calls two idempotent operations as plain Java methods, which bypasses the JAX-RS filters. */
+  /** Calls an idempotent operation as a plain Java method, which bypasses the JAX-RS filters. */
   @POST
   @Path("{shelf}")
-  public void addTwice(@PathParam("shelf") String shelf) {
+  public void add(@PathParam("shelf") String shelf) {
     resource.add(shelf);
-    ejb.get().add(shelf);
   }
 }

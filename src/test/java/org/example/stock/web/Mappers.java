@@ -5,6 +5,7 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.ext.ExceptionMapper;
 import jakarta.ws.rs.ext.Provider;
 import org.example.stock.Items;
+import org.example.stock.Pins;
 
 /** The exception mappers that produce the application's own error responses. */
 public final class Mappers {
@@ -26,6 +27,22 @@ public final class Mappers {
     @Override
     public Response toResponse(Items.ComplaintException thrown) {
       return Response.status(422).build();
+    }
+  }
+
+  @Provider
+  public static class WrongPin implements ExceptionMapper<Pins.WrongPinException> {
+    @Override
+    public Response toResponse(Pins.WrongPinException thrown) {
+      return Response.status(thrown.status).build();
+    }
+  }
+
+  @Provider
+  public static class Declined implements ExceptionMapper<Pins.DeclinedException> {
+    @Override
+    public Response toResponse(Pins.DeclinedException thrown) {
+      return Response.status(409).build();
     }
   }
 

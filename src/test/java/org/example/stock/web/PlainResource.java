@@ -1,7 +1,9 @@
 package org.example.stock.web;
 
+import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
+import jakarta.transaction.Transactional;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -10,7 +12,7 @@ import jakarta.ws.rs.core.Response;
 import org.example.stock.Items;
 import org.justonce.idempotency.Idempotent;
 
-/** Runs a {@link Script} in a sub-resource that is not a CDI bean, so no interceptor applies. */
+/** Runs a {@link Script} in a sub-resource that it creates itself, so no interceptor applies. */
 @Path("plain/{shelf}")
 @RequestScoped
 public class PlainResource {
@@ -22,10 +24,14 @@ public class PlainResource {
     return new Operations(scriptRunner);
   }
 
-  public static final class Operations {
+  /** Looks like a transactional bean at the start. */
+  @Dependent
+  @Transactional
+  public static class Operations {
 
     private final Clerk scriptRunner;
 
+    @Inject
     Operations(Clerk scriptRunner) {
       this.scriptRunner = scriptRunner;
     }

@@ -26,7 +26,8 @@ import org.justonce.platform.Problem;
 
 /**
  * A filter and interceptor that rewrites responses. The request header {@code Rewrite} names each
- * change and the subclass that makes it, for example {@code Usual.ENVELOPE}.
+ * change and the subclass that makes it, for example {@code Usual.ENVELOPE}. The header {@code
+ * Status-Usual} makes that subclass set a status.
  */
 public abstract class Rewriter implements ContainerResponseFilter, WriterInterceptor {
 
@@ -67,10 +68,13 @@ public abstract class Rewriter implements ContainerResponseFilter, WriterInterce
   public static class Inner extends Rewriter
       implements ContainerResponseFilter, WriterInterceptor {}
 
+  private String name() {
+    return getClass().getName().split("\\$", -1)[1];
+  }
+
   private Optional<Change> changeIn(Object header) {
-    String name = getClass().getName().split("\\$", -1)[1];
     return Stream.of(Change.values())
-        .filter(change -> String.valueOf(header).contains(name + "." + change))
+        .filter(change -> String.valueOf(header).contains(name() + "." + change))
         .findFirst();
   }
 
@@ -82,6 +86,8 @@ public abstract class Rewriter implements ContainerResponseFilter, WriterInterce
   public void filter(ContainerRequestContext request, ContainerResponseContext response) {
     request.setProperty("rewrite", String.valueOf(request.getHeaderString("Rewrite")));
     changeIn(request.getProperty("rewrite")).ifPresent(change -> filter(change, response));
+    Optional.ofNullable(request.getHeaderString("Status-" + name()))
+        .ifPresent(status -> response.setStatus(Integer.parseInt(status)));
   }
 
   private static void filter(Change change, ContainerResponseContext response) {

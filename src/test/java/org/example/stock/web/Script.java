@@ -15,11 +15,11 @@ public record Script(List<Step> steps, Ending ending) {
     ADD_AND_ANNOUNCE, // Adds an item, and fires a CDI event in the same transaction.
     RENAME,
     READ, // Loads the initial item through a transactional bean.
-    FIND_WITHOUT_TRANSACTION,
-    COUNT_WITHOUT_TRANSACTION,
+    FIND, // Loads the initial item through a bean without transactions of its own.
+    COUNT,
     HIDE_SECRET, // Clears the current item's secret field, without saving the item.
     SAVE,
-    ANNOUNCE, // Fires a CDI event outside any transactional bean.
+    ANNOUNCE, // Fires a CDI event whose observer calls a bean that would join a transaction.
     CATCH_CHECKED, // Catches a checked exception from a bean that has added an item.
     CATCH_UNCHECKED, // Catches an unchecked exception from a bean that has added an item.
     /** Inserts a duplicate name, catches the failure and returns 409. */
@@ -30,6 +30,8 @@ public record Script(List<Step> steps, Ending ending) {
 
   /** The final response or exception. */
   public enum Ending {
+    RETURN_204,
+    RETURN_403, // A status that is not stored.
     CREATED,
     RETURN_402,
     THROW_303,
@@ -46,6 +48,7 @@ public record Script(List<Step> steps, Ending ending) {
       return List.copyOf(EnumSet.range(THROW_ERROR, CATCH_ERROR_OF_BEAN));
     }
 
+    /** The endings with a response that has content, or with an exception. */
     public static List<Ending> withoutError() {
       return List.copyOf(EnumSet.range(CREATED, THROW_CHECKED));
     }

@@ -3,6 +3,7 @@ package org.justonce.it.library;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -38,8 +39,8 @@ record Differential(
       Pattern.compile(",\"(instance|keyAction)\":\"[^\"]*\"|nonce-[-0-9a-f]{36}");
   private static final Set<String> TRANSPORT_HEADERS =
       Set.of("date", "content-length", "transfer-encoding", "connection");
-  private static final Set<Ending> THROWN_ERRORS =
-      Set.of(Ending.THROW_400, Ending.THROW_MAPPED, Ending.THROW_CHECKED);
+  private static final Set<Step> ROLLBACK_STEPS =
+      Set.of(Step.CATCH_UNCHECKED, Step.CATCH_DUPLICATE, Step.TRANSLATE_UNCHECKED);
   private static final List<String> REPLAYED_HEADERS =
       List.of(
           "Content-Type",
@@ -49,10 +50,13 @@ record Differential(
           "Signature",
           "Access-Control-Allow-Origin",
           "Idempotent-Verbatim");
-  private static final String UNSUPPORTED_SUMMARY = "500 idempotency-unsupported";
+
+  /** Without a key, the observer of ANNOUNCE fails in the transaction that has just ended. */
+  private static final List<Step> STEPS =
+      List.copyOf(EnumSet.complementOf(EnumSet.of(Step.ANNOUNCE)));
 
   /** The observable result of a request, with generated ids replaced by item names. */
-  private record Result(String summary, String response, List<String> rows) {}
+  private record Result(int status, String response, List<String> rows) {}
 
   Differential(StockClient stock, String resource) {
     this(stock, resource, false, "nothing");
@@ -72,13 +76,13 @@ record Differential(
   /** Returns each step with each ending, and each pair of steps. */
   static Stream<Script> shortScripts() {
     return Stream.concat(
-        Stream.of(Step.values())
+        STEPS.stream()
             .flatMap(
                 step -> Ending.withoutError().stream().map(end -> new Script(List.of(step), end))),
-        Stream.of(Step.values())
+        STEPS.stream()
             .flatMap(
                 first ->
-                    Stream.of(Step.values())
+                    STEPS.stream()
                         .map(second -> new Script(List.of(first, second), Ending.CREATED))));
   }
 
@@ -88,7 +92,7 @@ record Differential(
     return Stream.generate(
             () ->
                 new Script(
-                    Stream.generate(() -> anyOf(random, List.of(Step.values())))
+                    Stream.generate(() -> anyOf(random, STEPS))
                         .limit(3 + random.nextInt(3))
                         .toList(),
                     random.nextBoolean() ? Ending.CREATED : anyOf(random, Ending.withoutError())))
@@ -107,71 +111,24 @@ record Differential(
   private Optional<String> difference(Script script) {
     Result unkeyed = run(script, false);
     Result keyed = run(script, true);
-    Result expected =
-        endsWithException(script)
-            ? new Result(unkeyed.summary, unkeyed.response, StockClient.INITIAL_ITEMS)
-            : unkeyed;
-    boolean rejected =
-        keyed.summary.equals(UNSUPPORTED_SUMMARY) && keyed.rows.equals(StockClient.INITIAL_ITEMS);
-    if (!unkeyed.summary.startsWith("5")
-        && (keyed.equals(expected)
-            || (rejected && mayBeRejected(script))
-            || (!endsWithException(script)
-                && mayRelyOnFilterTransaction(script)
-                && matchesTransactionalRun(script, keyed, unkeyed)))) {
+    if (isAsDocumented(script, unkeyed, keyed)) {
       return Optional.empty();
     }
     return Optional.of(
         "%n%s%n  without a key: %s%n  with a key:    %s".formatted(script, unkeyed, keyed));
   }
 
-  /** Returns whether the script throws, or turns a bean's exception into an error response. */
-  private static boolean endsWithException(Script script) {
-    return THROWN_ERRORS.contains(script.ending())
-        || script.steps().contains(Step.CATCH_DUPLICATE)
-        || script.steps().contains(Step.TRANSLATE_UNCHECKED)
-        || (script.steps().contains(Step.CATCH_UNCHECKED) && script.ending() == Ending.RETURN_402);
-  }
-
-  /**
-   * Returns whether the layer may reject the script: either it continues in a rollback-only
-   * transaction, or it may read a stale value of a change that is yet to be saved.
-   */
-  private boolean mayBeRejected(Script script) {
-    return script.steps().contains(Step.CATCH_UNCHECKED)
-        || (!keyRequired
-            && mayRelyOnFilterTransaction(script)
-            && script.toString().matches(".*HIDE_SECRET.*(HIDE_SECRET|COUNT|READ|RENAME|FIND).*"));
-  }
-
-  /**
-   * Returns whether the keyed run stored the same rows as a {@code @Transactional} operation.
-   * Entity versions are ignored, because a single transaction increments them less often.
-   */
-  private boolean matchesTransactionalRun(Script script, Result keyed, Result unkeyed) {
-    StockClient.Shelf shelf = stock.newShelf();
-    shelf
-        .post("effects", "", new Script(script.steps(), Ending.CREATED).toString())
-        .key(shelf.name())
-        .send();
-    return keyed.summary.equals(unkeyed.summary)
-        && withoutVersions(keyed.rows).equals(withoutVersions(shelf.items()));
-  }
-
-  private static List<String> withoutVersions(List<String> rows) {
-    return rows.stream().map(row -> row.replaceFirst(" \\d+", "")).toList();
-  }
-
-  /**
-   * Returns whether the script changes a managed entity outside a transactional bean. Only the
-   * idempotency filter's transaction can save such a change.
-   */
-  private boolean mayRelyOnFilterTransaction(Script script) {
-    String steps = script.toString();
-    return steps.matches(".*AUDITED_EJB.*HIDE_SECRET.*")
-        || (keyRequired && steps.matches(".*HIDE_SECRET(?! SAVE).*"))
-        || steps.matches(
-            ".*FIND_WITHOUT_TRANSACTION ((COUNT\\w+|ANNOUNCE) )*HIDE_SECRET(?! SAVE).*");
+  /** Allows only the differences that the manual names under "What a key changes". */
+  private static boolean isAsDocumented(Script script, Result unkeyed, Result keyed) {
+    boolean markedForRollback = script.steps().stream().anyMatch(ROLLBACK_STEPS::contains);
+    if (!markedForRollback && !script.ending().name().startsWith("THROW")) {
+      return unkeyed.status < 500 && keyed.equals(unkeyed);
+    }
+    boolean isRejection = unkeyed.status >= 400 && unkeyed.status < 500;
+    boolean mayFail = markedForRollback || script.ending() == Ending.THROW_303;
+    return isRejection
+        ? keyed.equals(new Result(unkeyed.status, unkeyed.response, StockClient.INITIAL_ITEMS))
+        : mayFail && keyed.status == 500 && keyed.rows.equals(StockClient.INITIAL_ITEMS);
   }
 
   private Result run(Script script, boolean keyed) {
@@ -203,9 +160,6 @@ record Differential(
     String text =
         ID.matcher(PER_REQUEST_VALUES.matcher(headers + body).replaceAll(""))
             .replaceAll(id -> shelf.itemName(id.group()));
-    return new Result(
-        response.status() < 500 ? String.valueOf(response.status()) : response.summary(),
-        text,
-        shelf.items());
+    return new Result(response.status(), text, shelf.items());
   }
 }

@@ -8,7 +8,10 @@ import java.nio.file.Path;
 import java.util.Locale;
 import org.example.stock.odd.DeafApplication;
 import org.example.stock.odd.OrderServlet;
+import org.example.stock.odd.PreviewResource;
 import org.example.stock.odd.Stamp;
+import org.example.stock.odd.UnmanagedResource;
+import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -54,9 +57,6 @@ abstract class EarContract extends StockContract {
     return awaitServing("/" + name, name);
   }
 
-  /** Asserts the behaviour of a session bean that only a deployment descriptor declares. */
-  abstract void assertXmlDeclaredBeansWork(StockClient stock);
-
   /** Deploys an archive that must not start, and waits until the log gives the reason. */
   final void assertDoesNotStart(Path archive, String... reason) {
     int before = server.log().length();
@@ -65,6 +65,7 @@ abstract class EarContract extends StockContract {
 
     await()
         .atMost(AppServer.START)
+        .failFast(server::requireAlive)
         .untilAsserted(() -> assertThat(server.log().substring(before)).contains(reason));
   }
 
@@ -78,7 +79,8 @@ abstract class EarContract extends StockContract {
     stock.assertDeduplicated();
     // This layout's listener has no transaction.
     stock.assertScansAreRedelivered();
-    assertXmlDeclaredBeansWork(stock);
+    assertThat(new Differential(stock, "items").differences(Differential.longScripts(50)))
+        .isEmpty();
     assertThat(stock.newShelf().postForm().send().text()).isEqualTo("tea");
     assertThat(server.status("/stock/problems/idempotency-unsupported")).isEqualTo(200);
   }
@@ -137,6 +139,64 @@ abstract class EarContract extends StockContract {
     stock.assertRejected(shelf.post("items", "/new", ""), UNSUPPORTED, "has not admitted");
     assertThat(shelf.post("ejb", "/new", "").key("k").send().status()).isEqualTo(500);
     assertThat(shelf.addedItemCount()).isZero();
+  }
+
+  @Test
+  @Tag("proof")
+  @Order(OTHER_LAYOUTS_ORDER)
+  void anEjbWhoseDescriptorSuspendsTheTransactionDoesNotRunWithAKey() throws IOException {
+    String descriptor =
+        """
+        <ejb-jar xmlns="https://jakarta.ee/xml/ns/jakartaee" version="4.0">
+          <assembly-descriptor><container-transaction>
+            <method><ejb-name>EjbResource</ejb-name><method-name>*</method-name></method>
+            <trans-attribute>NotSupported</trans-attribute>
+          </container-transaction></assembly-descriptor>
+        </ejb-jar>""";
+    StockClient.Shelf shelf =
+        deploy(
+                StockArchive.war("apart")
+                    .addAsWebInfResource(new StringAsset(descriptor), "ejb-jar.xml"))
+            .newShelf();
+
+    shelf.post("ejb", "/new", "").key(shelf.name()).send().assertStatus(500);
+
+    assertThat(shelf.addedItemCount()).isZero();
+    await().until(() -> server.log().contains("EjbResource.add: it does not share a transaction"));
+  }
+
+  @Test
+  @Order(BROKEN_LAYOUTS_ORDER)
+  void operationsWithoutATransactionFailStartupAndTheLogNamesEach() throws IOException {
+    assertDoesNotStart(
+        StockArchive.export(StockArchive.war("preview").addClass(PreviewResource.class)),
+        "PreviewResource.preview: Add @Transactional",
+        "PreviewResource.saveApart: Change its transaction type");
+    assertThat(server.status("/preview/api/front")).isNotEqualTo(200);
+  }
+
+  @Test
+  @Tag("proof")
+  @Order(BROKEN_LAYOUTS_ORDER)
+  void aResourceThatIsNoCdiBeanFailsStartup() throws IOException {
+    assertDoesNotStart(
+        StockArchive.export(StockArchive.war("unmanaged").addClass(UnmanagedResource.class)),
+        "UnmanagedResource.save: Its class is no CDI bean");
+    assertThat(server.status("/unmanaged/api/front")).isNotEqualTo(200);
+  }
+
+  @Test
+  @Tag("proof")
+  @Order(BROKEN_LAYOUTS_ORDER)
+  void theCompatibilitySettingFailsStartupEvenWithoutTheOtherChecks() throws IOException {
+    WebArchive war =
+        StockArchive.war(
+            "compatible",
+            "justonce.idempotency.compatibility=1.1.0",
+            "justonce.db.start.check=false");
+
+    assertDoesNotStart(StockArchive.export(war), "remove the setting");
+    assertThat(server.status("/compatible/api/front")).isNotEqualTo(200);
   }
 
   @Test

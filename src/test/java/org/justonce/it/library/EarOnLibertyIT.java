@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import org.example.stock.odd.DeclaredWarehouse;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,21 +17,6 @@ class EarOnLibertyIT extends EarContract {
 
   EarOnLibertyIT(TestBed bed) throws IOException {
     super(bed, ServerKind.LIBERTY);
-  }
-
-  /**
-   * Open Liberty applies no interceptor to a bean declared only in XML. Its changes are saved, and
-   * the log warns that the library cannot see its calls.
-   */
-  @Override
-  void assertXmlDeclaredBeansWork(StockClient stock) {
-    StockClient.Shelf shelf = stock.newShelf();
-
-    shelf.post("items", "", "ADD_BY_EJB CREATED").key(shelf.name()).send();
-
-    assertThat(shelf.items()).contains("item-0 1 stored");
-    assertThat(server.log())
-        .contains("cannot see the calls of " + DeclaredWarehouse.class.getName());
   }
 
   /**

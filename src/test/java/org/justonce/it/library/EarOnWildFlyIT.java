@@ -17,12 +17,6 @@ class EarOnWildFlyIT extends EarContract {
     super(bed, ServerKind.WILDFLY);
   }
 
-  @Override
-  void assertXmlDeclaredBeansWork(StockClient stock) {
-    assertThat(new Differential(stock, "items").differences(Differential.longScripts(50)))
-        .isEmpty();
-  }
-
   @Test
   void theLibraryRegistersItsServletFilterAndPolicyPage() {
     assertThat(defaultDeployment.newShelf().postForm().send().text()).isEqualTo("tea");

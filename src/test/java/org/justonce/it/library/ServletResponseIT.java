@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
-import org.example.bank.BankApplication;
+import org.example.servlet.BankApplication;
 import org.example.servlet.DirectResource;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.junit.jupiter.api.Tag;
@@ -170,7 +170,7 @@ class ServletResponseIT {
             + ";"
             + NotesArchive.ddl("keys")
             + NotesArchive.ddl("messages")
-            + BankClient.TABLES_DDL);
+            + "CREATE TABLE booking (id VARCHAR(36) PRIMARY KEY, customer VARCHAR(64), text VARCHAR(64))");
     Path war =
         StockArchive.export(
             NotesArchive.withLibrary()

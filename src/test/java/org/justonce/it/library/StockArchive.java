@@ -15,6 +15,7 @@ import org.example.stock.odd.DeclaredListener;
 import org.example.stock.odd.DeclaredWarehouse;
 import org.example.stock.odd.ListingApplication;
 import org.example.stock.web.Clerk;
+import org.example.stock.web.EjbResource;
 import org.example.stock.web.StockApplication;
 import org.jboss.shrinkwrap.api.Archive;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
@@ -34,9 +35,7 @@ final class StockArchive {
   static final String TABLES_DDL =
       """
       CREATE TABLE item (id BIGSERIAL PRIMARY KEY, version INTEGER, shelf VARCHAR(36),
-        name VARCHAR(64), secret VARCHAR(64), UNIQUE (shelf, name));
-      CREATE TABLE sign (shelf VARCHAR(36) PRIMARY KEY, title TEXT, story TEXT, colour TEXT);
-      CREATE TABLE sign_text (shelf VARCHAR(36), locale TEXT, text TEXT)""";
+        name VARCHAR(64), secret VARCHAR(64), UNIQUE (shelf, name))""";
 
   private static final String SETTINGS_FILE = "META-INF/microprofile-config.properties";
   private static final String TOPIC_SETTING = "justonce.outbox.topic=events";
@@ -138,6 +137,8 @@ final class StockArchive {
         </servlet>
         <servlet-mapping><servlet-name>%1$s</servlet-name><url-pattern>/api/*</url-pattern></servlet-mapping>"""
             .formatted(ListingApplication.class.getName(), dispatcher);
+    // @Stateless is not read here, so its operations would have no transaction.
+    war.deleteClass(EjbResource.class);
     return withApplication(ListingApplication.class, war).setWebXML(webXml(true, servlet + extras));
   }
 

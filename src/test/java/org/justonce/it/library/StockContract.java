@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.example.stock.Mishaps.Mishap;
 import org.example.stock.web.Script;
@@ -104,7 +105,6 @@ abstract class StockContract {
     assertThat(
             new Differential(defaultDeployment, "items").differences(Differential.shortScripts()))
         .isEmpty();
-    assertThat(server.log()).doesNotContain("cannot see the calls");
   }
 
   @Test
@@ -118,58 +118,172 @@ abstract class StockContract {
         .isEmpty();
   }
 
-  /**
-   * Each script starts with a bean call, because before its first bean call an operation that
-   * requires a key may rely on the idempotency filter's transaction.
-   */
   @Test
   @Tag("proof")
   void aKeyChangesNothingInAnOperationThatRequiresIt() {
-    Stream<Script> scripts =
-        Differential.longScripts(150).map(script -> Script.valueOf("READ " + script));
-
-    assertThat(new Differential(defaultDeployment, "items", true, "nothing").differences(scripts))
+    assertThat(
+            new Differential(defaultDeployment, "items", true, "nothing")
+                .differences(Differential.longScripts(150)))
         .isEmpty();
   }
 
+  @Test
+  void aKeyChangesNothingInAnEjb() {
+    Stream<Script> scripts =
+        Stream.of(
+                "ADD CREATED",
+                "READ HIDE_SECRET RENAME CREATED",
+                "ADD RETURN_402",
+                "ADD THROW_CHECKED")
+            .map(Script::valueOf);
+
+    assertThat(new Differential(defaultDeployment, "ejb").differences(scripts)).isEmpty();
+  }
+
   @ParameterizedTest
-  @CsvSource({
-    "items, /key-required, ADD HIDE_SECRET CREATED, 201, item-0 \\d",
-    "items, /key-required, ADD HIDE_SECRET RETURN_402, 402, item-0 \\d",
-    "items, /key-required, FIND_WITHOUT_TRANSACTION HIDE_SECRET READ CREATED, 201, first 2",
-    "items, '', FIND_WITHOUT_TRANSACTION HIDE_SECRET CREATED, 201, first 2",
-    "items, '', FIND_WITHOUT_TRANSACTION HIDE_SECRET ADD CREATED, 201, first 2",
-    "items, /late-insert, '', 204, before \\d changed",
-    "manual, /joined-transaction, '', 204, joined \\d changed"
-  })
-  void anOperationThatReliesOnTheFiltersTransactionLosesNoChange(
-      String resource, String operation, String script, int status, String expectedRow) {
+  @ValueSource(strings = {"items", "ejb"})
+  void whatAFilterChangesInAReturnedEntityIsNotSaved(String resource) {
     StockClient.Shelf shelf = defaultDeployment.newShelf();
 
-    shelf.post(resource, operation, script).key(shelf.name()).send().assertStatus(status);
-    assertThat(shelf.items()).anyMatch(item -> item.matches(expectedRow));
+    Answer response =
+        shelf.post(resource, "", "READ CREATED").key(shelf.name()).header("Mask", "yes").send();
+
+    assertThat(response.text()).contains("masked");
+    assertThat(shelf.items()).isEqualTo(StockClient.INITIAL_ITEMS);
+  }
+
+  @Test
+  void whatAnEjbInterceptorChangesInAReturnedEntityIsSaved() {
+    StockClient.Shelf shelf = defaultDeployment.newShelf();
+
+    shelf.post("ejb", "/stamped", "").key(shelf.name()).send().assertStatus(200);
+
+    assertThat(shelf.items()).anyMatch(item -> item.matches("item-0 \\d stamped"));
+  }
+
+  @Test
+  void theBeansOfAnAfterSuccessObserverGetTransactionsOfTheirOwn() {
+    StockClient.Shelf shelf = defaultDeployment.newShelf();
+
+    shelf.post("items", "", "ANNOUNCE CREATED").key(shelf.name()).send().assertStatus(201);
+
+    assertThat(shelf.items()).contains("journal item-0 1 secret");
   }
 
   @ParameterizedTest
   @CsvSource({
-    "managed title query save, new story",
-    "managed title bean, new story",
-    "managed story bean, title new",
-    "detached title-from-story persist, story story",
-    "detached title merge, new story",
-    "detached title merge bean, new story"
+    "INSERT 422, 422, true, true",
+    "INSERT 403, 403, true, true",
+    "UPDATE 401, 401, true, true",
+    "DELETE 403, 403, true, true",
+    "UPDATE_BY_QUERY 429, 429, true, true",
+    "INSERT_BY_EJB 403, 403, true, true",
+    "INSERT 403 caught, 403, true, true",
+    "INSERT_THEN_COMPLAIN 0, 422, true, true",
+    "READ 422, 422, true, false",
+    "READ 429, 429, false, false",
+    "INSERT 503, 503, false, false"
   })
-  void lazyAndConvertedAttributesDoNotKeepAChangeFromBeingSaved(String steps, String expectedRow) {
-    StockClient.Shelf shelf = defaultDeployment.newShelf();
-    database.rows().run("INSERT INTO sign VALUES (?, 'title', 'story', 'red')", shelf.name());
-    database.rows().run("INSERT INTO sign_text VALUES (?, 'en', 'tea')", shelf.name());
+  void anExceptionThatIsDeclaredNotToRollBackKeepsTheWorkOfARejection(
+      String attempt, int status, boolean replayed, boolean saved) {
+    for (String resource : List.of("items", "ejb")) {
+      StockClient.Shelf shelf = defaultDeployment.newShelf();
+      assertOutcome(shelf, shelf.post(resource, "/pin", attempt), status, replayed, saved);
+    }
+    if (status == 503) {
+      await().until(() -> server.log().contains("checkPin was rolled back in spite of"));
+    }
+  }
 
-    shelf.post("signs", "", steps).key(shelf.name()).send().assertStatus(204);
-    String signQuery =
-        "SELECT concat_ws(' ', title, story, colour, text) FROM sign JOIN sign_text USING (shelf) WHERE shelf = ?";
-    assertThat(database.rows().run(signQuery, shelf.name()))
-        .containsExactly(expectedRow + " red tea");
-    assertThat(server.log()).doesNotContain("changed Sign.");
+  @ParameterizedTest
+  @CsvSource({"ejb, true", "items, false"})
+  void aBareApplicationExceptionKeepsTheWorkUnlessItPassesATransactionalMethod(
+      String resource, boolean saved) {
+    StockClient.Shelf shelf = defaultDeployment.newShelf();
+
+    assertOutcome(shelf, shelf.post(resource, "/pin", "INSERT_THEN_DECLINE 0"), 409, true, saved);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "CREATED, Coder, 409, true, true",
+    "CREATED, Coder, 503, false, false",
+    "CREATED, Usual, 503, false, false",
+    "CREATED, Inner, 503, false, false",
+    "RETURN_204, Coder, 503, false, false",
+    "RETURN_204, Inner, 503, false, false",
+    "THROW_CHECKED, Coder, 503, false, false",
+    "RETURN_403, Coder, 403, false, false",
+    "RETURN_403, Coder, 202, false, false",
+    "RETURN_403, Usual, 404, false, false"
+  })
+  void anOperationCommitsOnlyIfItsOwnStatusAndThatOfTheFiltersAreStored(
+      String ending, String filter, int status, boolean replayed, boolean saved) {
+    StockClient.Shelf shelf = defaultDeployment.newShelf();
+    Call call =
+        shelf.post("items", "", "ADD " + ending).header("Status-" + filter, String.valueOf(status));
+
+    assertOutcome(shelf, call, status, replayed, saved);
+  }
+
+  /** Sends the request twice with one key, and asserts whether it has changed the shelf. */
+  private static void assertOutcome(
+      StockClient.Shelf shelf, Call call, int status, boolean replayed, boolean saved) {
+    Call keyed = call.key(shelf.name());
+    keyed.send().assertStatus(status);
+
+    assertThat(keyed.send().assertStatus(status).isReplay()).as("replayed").isEqualTo(replayed);
+    assertThat(shelf.items().equals(StockClient.INITIAL_ITEMS)).as("unchanged").isEqualTo(!saved);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Fee, '', ADD CREATED, 3",
+    "Audit, '', ADD RETURN_204, 3",
+    "Audit, /pin, INSERT 503, 2"
+  })
+  void whatAFilterWritesIsSavedForEachAttempt(
+      String header, String operation, String script, int addedItems) {
+    StockClient.Shelf shelf = defaultDeployment.newShelf();
+    Call call =
+        shelf.post("items", operation, script).key(shelf.name()).header(header, shelf.name());
+
+    call.send();
+    call.send();
+
+    assertThat(shelf.addedItemCount()).isEqualTo(addedItems);
+  }
+
+  /** Releases up to 1.1.0 stored a response before the outer filters, and without the mark. */
+  @ParameterizedTest
+  @CsvSource({"STATUS, 202, ''", "PREFIX, 201, nonce-.{36}", "ENVELOPE, 201, ''", "GZIP, 201, ''"})
+  void aStoredResponseThatIsNotVerbatimPassesTheOuterFilters(
+      String change, int status, String prefix) {
+    StockClient.Shelf shelf = defaultDeployment.newShelf();
+    String body = shelf.post("items", "", "ADD CREATED").key(shelf.name()).send().text();
+    String oldKey = "old-" + shelf.name();
+    database
+        .rows()
+        .run(
+            """
+            INSERT INTO idempotency_record
+              (tenant, idempotency_key, fingerprint, state, status, headers, body, created_at, completed_at, expires_at)
+            SELECT tenant, ?, fingerprint, state, status, '["Content-Type","application/json"]', body, created_at, completed_at, expires_at
+            FROM idempotency_record WHERE idempotency_key = ?""",
+            oldKey,
+            shelf.name());
+
+    Answer retry =
+        shelf
+            .post("items", "", "ADD CREATED")
+            .key(oldKey)
+            .header("Rewrite", "Coder." + change)
+            .send();
+
+    assertThat(retry.assertStatus(status).isReplay()).isTrue();
+    byte[] bytes = change.equals("GZIP") ? Gzip.unpack(retry.body()) : retry.body();
+    assertThat(new String(bytes, StandardCharsets.UTF_8)).matches(prefix + Pattern.quote(body));
+    assertThat(shelf.addedItemCount()).isOne();
   }
 
   @ParameterizedTest
@@ -207,7 +321,7 @@ abstract class StockContract {
   }
 
   @ParameterizedTest
-  @CsvSource({"items, '', ADD", "items, /key-required, ADD_BY_EJB", "plain, '', ADD"})
+  @CsvSource({"items, '', ADD", "items, /key-required, ADD_BY_EJB"})
   void withAKeyAnErrorAlsoRollsBackTheBeansThatHaveReturned(
       String resource, String operation, String step) {
     for (Script.Ending ending : Script.Ending.withError()) {
@@ -325,56 +439,15 @@ abstract class StockContract {
   }
 
   @Test
-  void aKeyChangesNothingInAResourceThatCannotBeIntercepted() {
-    Stream<Script> scripts =
-        Script.Ending.withoutError().stream()
-            .map(ending -> new Script(List.of(Script.Step.ADD, Script.Step.HIDE_SECRET), ending));
-
-    assertThat(new Differential(defaultDeployment, "plain").differences(scripts)).isEmpty();
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "items, '', ADD CATCH_UNCHECKED ADD CREATED, Let the exception end the operation",
-    "items, '', FIND_WITHOUT_TRANSACTION HIDE_SECRET COUNT_WITHOUT_TRANSACTION CREATED, the old value",
-    "items, '', FIND_WITHOUT_TRANSACTION HIDE_SECRET ADD COUNT_WITHOUT_TRANSACTION CREATED, the old value",
-    "items, '', FIND_WITHOUT_TRANSACTION HIDE_SECRET READ CREATED, the old value",
-    "manual, /own-transaction, '', it uses a UserTransaction",
-    "items, /no-transaction, '', forbids a transaction"
-  })
-  void anOperationThatAKeyWouldAlterIsRejectedAndTheLogExplainsTheFix(
-      String resource, String operation, String script, String logMessage) {
+  void aResourceThatTheApplicationCreatesItselfIsRejectedAndTheLogExplainsTheFix() {
     StockClient.Shelf shelf = defaultDeployment.newShelf();
 
     defaultDeployment.assertRejected(
-        shelf.post(resource, operation, script).key(shelf.name()), UNSUPPORTED, logMessage);
+        shelf.post("plain", "", "FIND HIDE_SECRET CREATED").key(shelf.name()),
+        UNSUPPORTED,
+        "Let the container create the resource");
 
     assertThat(shelf.items()).isEqualTo(StockClient.INITIAL_ITEMS);
-    assertThat(shelf.post(resource, operation, script).send().status()).isBetween(200, 204);
-  }
-
-  @Test
-  void anOperationThatCommitsTheFiltersTransactionIsNotRetryable() {
-    StockClient.Shelf shelf = defaultDeployment.newShelf();
-    Call call = shelf.post("manual", "/any-transaction", "").key(shelf.name());
-
-    defaultDeployment.assertRejected(call, "503 effect-unknown", "it uses a UserTransaction");
-
-    assertThat(call.send().status()).isEqualTo(409);
-    assertThat(shelf.addedItemCount()).isEqualTo(1);
-  }
-
-  @Test
-  void directWritesAreSavedByTheIdempotencyFiltersTransaction() {
-    StockClient.Shelf shelf = defaultDeployment.newShelf();
-
-    for (String operation : List.of("/direct-insert", "/direct-update")) {
-      shelf.post("items", operation, "").key(shelf.name() + operation).send().assertStatus(204);
-    }
-
-    assertThat(shelf.items())
-        .extracting(item -> item.substring(0, item.indexOf(' ')))
-        .containsExactly("after", "before", "between", "renamed", "taken");
   }
 
   @ParameterizedTest
@@ -409,8 +482,10 @@ abstract class StockContract {
     StockClient.Shelf shelf = defaultDeployment.newShelf();
 
     assertThat(shelf.post("front", "", "").send().status()).isEqualTo(204);
+    assertThat(shelf.post("ejb-front", "", "").send().status()).isEqualTo(204);
+    assertThat(server.status("/stock/page?shelf=" + shelf.name())).isEqualTo(200);
 
-    assertThat(shelf.addedItemCount()).isEqualTo(2);
+    assertThat(shelf.addedItemCount()).isEqualTo(3);
   }
 
   @Test

@@ -8,15 +8,16 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Binds {@link OperationInterceptor}, which turns an idempotent method's exceptions into error
- * responses. The library adds this annotation at deployment.
+ * Binds {@link OperationInterceptor} and {@link FlushInterceptor} to idempotent resource methods.
+ * The library adds this annotation at deployment.
  */
 @InterceptorBinding
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.METHOD})
-@interface AnswersFailures {
+@interface IdempotentOperation {
 
-  final class Literal extends AnnotationLiteral<AnswersFailures> implements AnswersFailures {
+  final class Literal extends AnnotationLiteral<IdempotentOperation>
+      implements IdempotentOperation {
     static final Literal INSTANCE = new Literal();
     private static final long serialVersionUID = 1L;
   }

@@ -1,0 +1,39 @@
+package org.justonce.library;
+
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.Map;
+import java.util.Optional;
+import org.eclipse.microprofile.config.Config;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.platform.Proxies;
+import org.justonce.platform.SetupException;
+
+/** Tests which settings stop the start of an application. */
+class JustonceStartCheckTest {
+
+  private static final String SETTING = "justonce.idempotency.compatibility";
+
+  private static void check(Map<String, String> settings) {
+    JustonceStartCheck.requireNoRemovedSetting(
+        Proxies.of(
+            Config.class, (_, _, arguments) -> Optional.ofNullable(settings.get(arguments[0]))));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"1.0.0", "1.1.0", "2.0.0", "none"})
+  void theCompatibilitySettingStopsTheStartAndNamesTheStep(String value) {
+    assertThatThrownBy(() -> check(Map.of(SETTING, value)))
+        .isInstanceOf(SetupException.class)
+        .hasMessageContainingAll(SETTING, "remove the setting", "upgrade.md#upgrade-the-library");
+  }
+
+  @Test
+  void otherSettingsDoNot() {
+    assertThatCode(() -> check(Map.of("justonce.idempotency.retention", "PT1H")))
+        .doesNotThrowAnyException();
+  }
+}
