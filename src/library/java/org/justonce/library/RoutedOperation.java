@@ -33,11 +33,15 @@ class RoutedOperation {
 
   private static final Log LOG = Log.of(RoutedOperation.class);
 
-  /** The exception mappers that servers use when the application has none. */
+  /**
+   * The exception mappers that servers use when the application has none. Open Liberty adds its own
+   * with MicroProfile Metrics.
+   */
   private static final Set<String> DEFAULT_MAPPERS =
       Set.of(
           "org.jboss.resteasy.core.providerfactory.DefaultExceptionMapper",
-          "org.glassfish.jersey.server.DefaultExceptionMapper");
+          "org.glassfish.jersey.server.DefaultExceptionMapper",
+          "com.ibm.ws.jaxrs.defaultexceptionmapper.DefaultExceptionMapper");
 
   @Inject private Database database;
   @Inject private EffectCheck retrySafety;
