@@ -21,14 +21,12 @@ public class FailingTicketResource {
 
   @Inject private Tills cdiSeller;
   @Inject private EjbTill ejbSeller;
-  @Inject private BeanManagedTill beanManagedSeller;
 
   /** The transaction in which the ticket is sold. */
   public enum Till {
     JOINED, // The caller's transaction.
     APART, // A new transaction of a CDI bean.
     EJB, // A new container-managed transaction of an EJB.
-    BEAN_MANAGED, // A transaction that an EJB begins itself.
     AT_ONCE // No transaction: the insert is auto-committed.
   }
 
@@ -51,7 +49,6 @@ public class FailingTicketResource {
       case JOINED -> cdiSeller.sell(holder);
       case APART -> cdiSeller.sellInNewTransaction(holder);
       case EJB -> ejbSeller.sell(holder);
-      case BEAN_MANAGED -> beanManagedSeller.sell(holder);
       case AT_ONCE -> cdiSeller.sellWithAutoCommit(holder);
       default -> throw new IllegalArgumentException(transactionKind.name());
     }

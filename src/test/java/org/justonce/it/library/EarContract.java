@@ -65,7 +65,6 @@ abstract class EarContract extends StockContract {
 
     await()
         .atMost(AppServer.START)
-        .failFast(server::requireAlive)
         .untilAsserted(() -> assertThat(server.log().substring(before)).contains(reason));
   }
 

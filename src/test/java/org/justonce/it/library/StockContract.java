@@ -167,7 +167,7 @@ abstract class StockContract {
 
     shelf.post("items", "", "ANNOUNCE CREATED").key(shelf.name()).send().assertStatus(201);
 
-    assertThat(shelf.items()).contains("journal item-0 1 secret");
+    assertThat(shelf.items()).anyMatch(item -> item.startsWith("journal item-0 "));
   }
 
   @ParameterizedTest

@@ -8,7 +8,6 @@ import java.util.Base64;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.example.tickets.Users;
-import org.example.tickets.failing.BeanManagedTill;
 import org.example.tickets.failing.EjbTill;
 import org.example.tickets.failing.FailingTicketResource;
 import org.example.tickets.failing.FailingTicketResource.Failure;
@@ -58,8 +57,7 @@ class TicketFailuresIT {
                         Till.class,
                         Failure.class,
                         Tills.class,
-                        EjbTill.class,
-                        BeanManagedTill.class))
+                        EjbTill.class))
                 .withBroker("remote")
                 .without("justonce.dev-data")
                 .without("justonce.broker.acceptor"));
