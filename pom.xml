@@ -376,29 +376,6 @@
           <packagingExcludes>WEB-INF/classes/org/justonce/adapter/**,WEB-INF/classes/org/justonce/demo/**,WEB-INF/classes/org/justonce/launcher/**,WEB-INF/classes/org/justonce/library/**,WEB-INF/classes/org/justonce/client/**</packagingExcludes>
         </configuration>
       </plugin>
-      <plugin>
-        <artifactId>maven-jar-plugin</artifactId>
-        <version>3.5.1</version>
-        <executions>
-          <!-- the API and message layers for other applications; SdkJarIT checks its content -->
-          <execution>
-            <id>sdk</id>
-            <phase>package</phase>
-            <goals><goal>jar</goal></goals>
-            <configuration>
-              <classifier>sdk</classifier>
-              <includes>
-                <include>META-INF/beans.xml</include>
-                <include>META-INF/justonce/**</include>
-                <include>META-INF/services/jakarta.enterprise.inject.spi.Extension</include>
-                <include>org/justonce/idempotency/**</include>
-                <include>org/justonce/messaging/**</include>
-                <include>org/justonce/platform/**</include>
-              </includes>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <!-- the Liberty plugin logs three lines for each jar that it copies. liberty:run runs no phase, and so keeps its log -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>

@@ -10,7 +10,6 @@
   <target name="parts">
     <zip destfile="${liberty-config}/artemis-rar/adapter.jar" basedir="${project.build.outputDirectory}"
          includes="org/justonce/adapter/**"/>
-    <ant antfile="src/library/build.xml" target="schemas"/>
     <!-- the executable jar must also contain the Liberty features of optional parts -->
     <copy todir="${liberty-config}-packaged"><fileset dir="${liberty-config}"/></copy>
     <copy todir="${liberty-config}-packaged/configDropins/defaults"

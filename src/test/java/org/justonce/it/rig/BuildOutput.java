@@ -30,11 +30,6 @@ public final class BuildOutput {
     return jar;
   }
 
-  /** The jar with the idempotency and messaging classes, for use in other applications. */
-  public static Path sdkJar() {
-    return existing(FOLDER.resolve("justonce-sdk.jar"));
-  }
-
   /** A file of a separately published library, such as {@code justonce-layers.pom}. */
   public static Path libraryFile(String name) {
     return existing(FOLDER.resolve(name));
