@@ -6,6 +6,6 @@
   <artifactId>spring-shop</artifactId>
   <version>1</version>
   <dependencies>
-    <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-web</artifactId><version>3.5.16</version></dependency>
+    <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-web</artifactId><version>4.2.1</version></dependency>
   </dependencies>
 </project>

@@ -46,7 +46,7 @@ class OtherFrameworksIT {
     int mavenStatus =
         runMaven(
             "spring",
-            "org.apache.maven.plugins:maven-dependency-plugin:3.7.0:build-classpath",
+            "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath",
             "-Dmdep.outputFile=" + jars);
     assertThat(mavenStatus).as(Files.readString(log())).isZero();
     Path classes = Files.createDirectory(folder.resolve("classes"));
