@@ -38,15 +38,20 @@
 
   <target name="server-jar" depends="sbom">
     <delete file="${out}/justonce-server.jar"/>
+    <!-- an older Java must be able to load the main class, which tells it the version that is required -->
+    <mkdir dir="${out}/main-class"/>
+    <javac release="11" srcdir="src/launcher/java" includes="**/JavaVersionCheck.java" sourcepath="" destdir="${out}/main-class"
+           classpath="${project.build.outputDirectory}" includeantruntime="false"/>
     <jar destfile="${out}/justonce-server.jar" level="1">
       <manifest>
-        <attribute name="Main-Class" value="org.justonce.launcher.Launcher"/>
+        <attribute name="Main-Class" value="org.justonce.launcher.JavaVersionCheck"/>
         <attribute name="Implementation-Version" value="${project.version}"/>
         <attribute name="Enable-Native-Access" value="ALL-UNNAMED"/>
         <attribute name="Premain-Class" value="org.justonce.launcher.Tether"/>
       </manifest>
       <fileset dir="${project.build.outputDirectory}" includes="org/justonce/launcher/**,org/justonce/setting/**"
-               excludes="org/justonce/launcher/Development*"/>
+               excludes="org/justonce/launcher/Development*,org/justonce/launcher/JavaVersionCheck.class"/>
+      <fileset dir="${out}/main-class"/>
       <fileset file="LICENSE"/>
       <zipfileset file="${out}/justonce.cdx.json" prefix="META-INF/sbom"/>
       <!-- the server in this zip has development settings, so the configuration comes from liberty/ instead -->

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import jakarta.json.JsonObject;
 import java.io.IOException;
+import java.lang.classfile.ClassFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.jar.JarFile;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -227,6 +229,18 @@ class ServerJarIT {
     assertThat(Files.size(BuildOutput.serverJar()))
         .as("only the features in use")
         .isLessThan(220_000_000);
+  }
+
+  /** Otherwise an older Java would fail with an error about the version of a class file. */
+  @Test
+  void java11CanLoadTheMainClass() throws IOException {
+    try (JarFile jar = new JarFile(BuildOutput.serverJar().toFile())) {
+      String mainClass = jar.getManifest().getMainAttributes().getValue("Main-Class");
+      byte[] bytes =
+          jar.getInputStream(jar.getEntry(mainClass.replace('.', '/') + ".class")).readAllBytes();
+
+      assertThat(ClassFile.of().parse(bytes).majorVersion()).isEqualTo(ClassFile.JAVA_11_VERSION);
+    }
   }
 
   @Test
