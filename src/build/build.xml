@@ -19,7 +19,7 @@
   <!-- what -Pserver adds -->
   <target name="servers" depends="other-servers,server-jar"/>
 
-  <!-- target/servers: the set-up scripts for WildFly and Payara, with the libraries that they lack -->
+  <!-- target/servers: the scripts for WildFly and Payara, with the libraries that they lack -->
   <target name="other-servers">
     <copy todir="${out}/servers"><fileset dir="src/servers"/></copy>
     <copy file="${org.postgresql:postgresql:jar}" tofile="${out}/servers/postgresql.jar" overwrite="true"/>

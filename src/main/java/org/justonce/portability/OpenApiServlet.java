@@ -14,7 +14,7 @@ import org.eclipse.microprofile.openapi.spi.OASFactoryResolver;
 
 /**
  * Serves the OpenAPI document, as YAML unless JSON is requested. It replaces WildFly's document,
- * which is built before the CDI beans exist, and Payara's, which has an older OpenAPI version. Open
+ * which is built before the CDI beans exist, and Payara's, so that both serve the same. Open
  * Liberty serves both paths itself, and is the only server with a viewer at {@code /openapi/ui/}.
  */
 @WebServlet({"/openapi", "/openapi/ui/"})

@@ -28,7 +28,6 @@ import org.justonce.it.rig.IncidentLog;
 import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.PaymentQueue;
 import org.justonce.it.rig.PostgresDatabase;
-import org.justonce.it.rig.ServerKind;
 import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
@@ -63,21 +62,9 @@ class StoreDownIT {
             .withProviders(bed.providerUrl())
             .with("justonce.db.start.wait", "PT4M");
     database.migrate(false);
-    this.site = new Site(launchWithoutDatabase(setup), database.rows());
-    startWithABreak();
-  }
-
-  /** Payara needs the database to deploy an archive, but not to start with it again. */
-  private AppServer launchWithoutDatabase(ServerSetup setup) {
-    if (ServerKind.ofThisRun() != ServerKind.PAYARA) {
-      proxy.cut();
-      return bed.launch(setup);
-    }
-    AppServer server = bed.start(setup);
-    server.stop();
     proxy.cut();
-    server.launch();
-    return server;
+    this.site = new Site(bed.launch(setup), database.rows());
+    startWithABreak();
   }
 
   /** The database comes late, and the first connection to the schema is lost. */

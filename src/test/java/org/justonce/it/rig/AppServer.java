@@ -47,7 +47,6 @@ public final class AppServer implements AutoCloseable {
   private final HttpClient http;
   private Process process;
   private long failuresBefore;
-  private int consoleLengthBefore;
 
   private AppServer(ServerSetup setup, ServerHome folder) {
     this.setup = setup;
@@ -91,8 +90,6 @@ public final class AppServer implements AutoCloseable {
           .pollDelay(Duration.ZERO)
           .until(() -> Ports.isFree(setup.httpPort()));
     }
-    failuresBefore = failures();
-    consoleLengthBefore = Files.exists(folder.consoleLog()) ? console().length() : 0;
     List<String> command =
         new ArrayList<>(setup.disk().map(SmallDisk::commandPrefix).orElse(List.of()));
     command.addAll(List.of("/bin/sh", "-c", ENDING_WITH_THE_TESTS));
@@ -110,6 +107,7 @@ public final class AppServer implements AutoCloseable {
         // the others would go on with the log of the start before
         Files.deleteIfExists(folder.serverLog());
       }
+      failuresBefore = failures();
       process = builder.start();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -122,7 +120,7 @@ public final class AppServer implements AutoCloseable {
         .atMost(START)
         .pollInterval(POLL)
         .failFast(this::requireAlive)
-        .until(() -> status("/health/ready") == 200 && isServing() && folder.hasDeployed());
+        .until(() -> status("/health/ready") == 200 && isServing());
   }
 
   /** Whether the application itself answers, for one: to a caller that does not log in. */
@@ -192,11 +190,6 @@ public final class AppServer implements AutoCloseable {
   public String log() {
     return UncheckedIo.get(
         () -> Files.exists(folder.serverLog()) ? Files.readString(folder.serverLog()) : "");
-  }
-
-  /** As {@link #log}, without delay. Payara writes its log file in the background. */
-  String immediateLog() {
-    return folder instanceof PayaraHome ? console().substring(consoleLengthBefore) : log();
   }
 
   /** The file that the server has logged to since its last start, also on a disk of its own. */

@@ -35,7 +35,7 @@ public final class BuildOutput {
     return existing(FOLDER.resolve(name));
   }
 
-  /** The folder with the setup scripts and libraries for WildFly and Payara. */
+  /** The folder with the scripts and libraries for WildFly and Payara. */
   static Path serverSetupFolder() {
     return serverJar().resolveSibling("servers");
   }
@@ -44,6 +44,10 @@ public final class BuildOutput {
   static Path distribution(String name) {
     downloadFolder(name);
     return onlyEntryOf(name);
+  }
+
+  static Path payaraMicroJar() {
+    return downloadFolder("payara-micro").resolve("payara-micro.jar");
   }
 
   /** A folder that the build downloads only in a profile such as {@code -Pproof}. */

@@ -14,9 +14,9 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.jul.JULServiceProvider;
 
 /**
- * The folders and start command of Payara Micro 7 (Jakarta EE 11, Java 21). After starting, it runs
- * the application's {@code commands.asadmin}, in which {@code %name%} stands for a setting, {@code
- * %servers%} for the resource adapter's folder, and {@code %war%} for the application.
+ * The folders and start command of a Payara Micro for a host of the library. After starting, it
+ * runs the application's {@code commands.asadmin}, in which {@code %name%} stands for a setting,
+ * {@code %servers%} for the resource adapter's folder, and {@code %war%} for the application.
  */
 public final class PayaraMicroHome implements ServerHome {
 
@@ -40,13 +40,13 @@ public final class PayaraMicroHome implements ServerHome {
     }
     String onLoopback =
         "set configs.config.server-config.network-config.network-listeners.network-listener.http-listener.address=127.0.0.1";
-    command.add(Jdks.between(21, 25).resolve("bin/java").toString());
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(setup.jvmOptions());
     command.addAll(
         List.of(
             "-Duser.timezone=UTC",
             "-jar",
-            BuildOutput.downloadFolder("payara-micro").resolve("payara-micro.jar").toString(),
+            BuildOutput.payaraMicroJar().toString(),
             "--nohazelcast",
             "--disablephonehome",
             "--port",

@@ -16,7 +16,7 @@ interface ServerHome {
   /** The environment variables that the command needs besides the application's settings. */
   Map<String, String> environment();
 
-  /** The file with the standard output of all starts of the server. */
+  /** The file with the standard output of all starts of the server; on Payara, of the last. */
   Path consoleLog();
 
   /** The log file of the server's last start. */
@@ -24,11 +24,6 @@ interface ServerHome {
 
   /** The text in the console output which shows that an application has failed to start. */
   String startFailureText();
-
-  /** Whether the server has finished deploying, so that a restart finds the application. */
-  default boolean hasDeployed() {
-    return true;
-  }
 
   /** Copies the WAR into the running server's auto-deployment folder. */
   default void hotDeploy(Path war) {

@@ -12,14 +12,11 @@ import org.postgresql.Driver;
 
 /** The folders and the start command of a WildFly server with its own base folder. */
 public final class WildFlyHome implements ServerHome {
-  private static final Installation INSTALLATION =
-      new Installation("wildfly", "standalone/configuration/justonce.xml");
-
   private final Path root;
   private final List<String> command = new ArrayList<>();
 
   WildFlyHome(ServerSetup setup) throws IOException {
-    this(setup, INSTALLATION.home(Jdks.running()), "justonce.xml");
+    this(setup, WildFlyInstallation.home(), "justonce.xml");
   }
 
   /** Uses WildFly's default configuration, and deploys the application's configuration files. */
@@ -80,7 +77,6 @@ public final class WildFlyHome implements ServerHome {
     command.addAll(
         List.of(
             "-Duser.timezone=UTC",
-            "-Dfile.encoding=UTF-8",
             "-Djava.net.preferIPv4Stack=true",
             "-Dorg.jboss.boot.log.file=" + serverLog(),
             "-Dlogging.configuration=" + root.resolve("configuration/logging.properties").toUri(),

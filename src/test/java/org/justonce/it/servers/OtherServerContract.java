@@ -66,6 +66,9 @@ abstract class OtherServerContract extends ProofsOnPostgres {
     return new SiteAndBroker(new Site(server, database.rows()), broker);
   }
 
+  /** How many ports the manual says that the server listens on. */
+  abstract int portCount();
+
   @AfterAll
   void close() {
     site.server().close();
@@ -206,8 +209,8 @@ abstract class OtherServerContract extends ProofsOnPostgres {
 
   @Test
   @EnabledOnOs(OS.LINUX)
-  void onlyTheHttpAndAdminPortsAreOpenBothOnLoopback() throws IOException {
-    assertThat(OpenPorts.of(site.server().pid())).containsExactly("loopback", "loopback");
+  void onlyTheDocumentedPortsAreOpenAllOnLoopback() throws IOException {
+    assertThat(OpenPorts.of(site.server().pid())).hasSize(portCount()).containsOnly("loopback");
   }
 
   /** Each server reports a connection lost during the commit with a different exception. */

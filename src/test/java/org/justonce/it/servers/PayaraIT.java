@@ -13,4 +13,9 @@ class PayaraIT extends OtherServerContract {
   PayaraIT(TestBed bed) {
     super(bed, ServerKind.PAYARA);
   }
+
+  @Override
+  int portCount() {
+    return 1;
+  }
 }

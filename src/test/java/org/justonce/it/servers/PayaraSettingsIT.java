@@ -19,16 +19,16 @@ import org.justonce.it.rig.TestBed;
 class PayaraSettingsIT {
 
   @Test
-  void malformedSettingsFailTheStartupAndAreLogged(TestBed bed) {
+  void malformedSettingsAreLoggedAndLeaveTheServerUnhealthy(TestBed bed) {
     ServerSetup setup =
         ServerSetup.derby("payara-settings", TestArchive.product())
             .with("justonce.order.reservation", "30m")
             .with("justonce.outbox.batch", "many");
     try (AppServer server = bed.launch(setup, ServerKind.PAYARA)) {
-      await()
-          .atMost(AppServer.START)
-          .until(() -> server.log().contains("Autodeploy failed") || server.isServing());
+      await().atMost(AppServer.START).until(() -> server.log().contains(" ready in "));
       assertThat(server.isServing()).isFalse();
+      assertThat(server.status("/health/ready")).isEqualTo(503);
+      assertThat(server.status("/health/live")).isEqualTo(503);
       assertThat(server.log())
           .contains("justonce.order.reservation is '30m', but must be an ISO 8601 duration")
           .contains("justonce.outbox.batch is 'many', but must be a whole number");

@@ -13,4 +13,10 @@ class WildFlyIT extends OtherServerContract {
   WildFlyIT(TestBed bed) {
     super(bed, ServerKind.WILDFLY);
   }
+
+  /** HTTP and management. */
+  @Override
+  int portCount() {
+    return 2;
+  }
 }

@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!DOCTYPE glassfish-ejb-jar PUBLIC "-//GlassFish.org//DTD GlassFish Application Server 3.1 EJB 3.1//EN" "http://glassfish.org/dtds/glassfish-ejb-jar_3_1-1.dtd">
-<glassfish-ejb-jar>
+<!DOCTYPE payara-ejb-jar PUBLIC "-//Payara.fish//DTD Payara Application Server 7 EJB 4.0 Revision 2//EN" "https://raw.githubusercontent.com/payara/Payara/refs/heads/main/appserver/deployment/dtds/src/main/resources/glassfish/lib/dtds/payara7-ejb-jar_4_0-2.dtd">
+<payara-ejb-jar>
   <enterprise-beans>
     <ejb>
       <ejb-name>PaymentResultsListener</ejb-name>
@@ -48,4 +48,4 @@
       </mdb-resource-adapter>
     </ejb>
   </enterprise-beans>
-</glassfish-ejb-jar>
+</payara-ejb-jar>

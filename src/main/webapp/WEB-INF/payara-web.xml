@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!DOCTYPE glassfish-web-app PUBLIC "-//GlassFish.org//DTD GlassFish Application Server 3.1 Servlet 3.0//EN" "http://glassfish.org/dtds/glassfish-web-app_3_0-1.dtd">
-<glassfish-web-app>
+<!DOCTYPE payara-web-app PUBLIC "-//Payara.fish//DTD Payara Server 7 Servlet 6.1 Revision 1//EN" "https://raw.githubusercontent.com/payara/Payara/refs/heads/main/appserver/deployment/dtds/src/main/resources/glassfish/lib/dtds/payara7-web-app_6_1-1.dtd">
+<payara-web-app>
   <context-root>/</context-root>
   <!-- Payara ignores this attribute in web.xml. Its listener's setting would change every cookie, also that of single sign-on -->
   <session-config>
@@ -18,4 +18,4 @@
   </resource-ref>
   <!-- the libraries of the archive come before the server's older ones -->
   <class-loader delegate="false"/>
-</glassfish-web-app>
+</payara-web-app>
