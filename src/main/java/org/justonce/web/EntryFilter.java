@@ -52,10 +52,8 @@ public class EntryFilter extends HttpFilter {
    */
   @Override
   public void init() {
-    String server = getServletContext().getServerInfo();
-    if (!server.contains("WildFly")) {
-      ambiguousPath =
-          Pattern.compile(server.contains("Payara") ? "(?i)%2f" : "(?i)%(23|2e|2f|5c)|\\\\");
+    if (!getServletContext().getServerInfo().contains("WildFly")) {
+      ambiguousPath = Pattern.compile("(?i)%(23|2e|2f|5c)|\\\\");
     }
   }
 

@@ -25,7 +25,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.Call;
-import org.justonce.it.rig.ServerKind;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
@@ -301,10 +300,6 @@ class ProductsIT {
 
     Answer creation = put(segment, TEA_JSON).key(sku).send();
 
-    if (segment.contains("%5C") && ServerKind.ofThisRun() == ServerKind.PAYARA) {
-      assertThat(creation.status()).as("Payara rejects it before the application").isEqualTo(400);
-      return;
-    }
     assertThat(creation.status()).as(creation.text()).isEqualTo(201);
     assertThat(creation.json().getString("sku")).isEqualTo(name);
     assertThat(put(segment, TEA_JSON).key(sku).send().isReplay()).isTrue();
