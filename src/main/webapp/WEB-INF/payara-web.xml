@@ -16,6 +16,7 @@
     <res-ref-name>jms/justonce</res-ref-name>
     <jndi-name>jms/justonce</jndi-name>
   </resource-ref>
-  <!-- the libraries of the archive come before the server's older ones -->
+  <!-- the libraries of the archive come before the server's older ones. Payara also clears the SLF4J that a WAR sees when it
+       unloads it, as it does at each start, and that must not be the resource adapter's -->
   <class-loader delegate="false"/>
 </payara-web-app>

@@ -108,8 +108,13 @@ class BrokenBodiesIT {
 
   @Test
   void chunksThatAreCompressedThemselvesAreNotTaken() {
-    assertThat(send(true, "Transfer-Encoding: gzip, chunked", "5\n01234\n0\n\n"))
-        .contains("\"code\":\"unsupported-media-type\"");
+    String response = send(true, "Transfer-Encoding: gzip, chunked", "5\n01234\n0\n\n");
+
+    if (ServerKind.ofThisRun() == ServerKind.PAYARA) {
+      assertThat(response).as("Payara rejects it itself").startsWith("HTTP/1.1 400");
+    } else {
+      assertThat(response).contains("\"code\":\"unsupported-media-type\"");
+    }
     assertKeyIsFree();
   }
 

@@ -19,6 +19,8 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.justonce.it.rig.BuildOutput;
 import org.justonce.it.rig.ServerFolder;
 import org.justonce.it.rig.ServerKind;
+import org.justonce.it.rig.TicketsArchive;
+import org.slf4j.LoggerFactory;
 
 /** Builds WARs of the note-taking example with only the Justonce library and its dependencies. */
 final class NotesArchive {
@@ -77,6 +79,13 @@ final class NotesArchive {
     if (server == ServerKind.PAYARA) {
       // Jersey mistakes an interface with @Path for a second resource
       archive.deleteClasses(Stamps.class, StampResource.class);
+      // Like justonce.war. Payara clears the SLF4J that a WAR sees, which must not be the
+      // adapter's.
+      archive
+          .addAsLibrary(TicketsArchive.jarOf(LoggerFactory.class))
+          .addAsWebInfResource(
+              new StringAsset("<payara-web-app><class-loader delegate='false'/></payara-web-app>"),
+              "payara-web.xml");
     }
     return export(archive, server, name);
   }
