@@ -584,22 +584,12 @@
             </configuration>
           </execution>
           <execution>
-            <id>payara</id>
-            <phase>${test-tools.phase}</phase>
-            <goals><goal>unpack</goal></goals>
-            <configuration>
-              <skip>${payara.skip}</skip>
-              <artifact>fish.payara.distributions:payara:6.2025.9:zip</artifact>
-              <outputDirectory>${project.build.directory}/payara</outputDirectory>
-            </configuration>
-          </execution>
-          <execution>
             <id>payara-micro</id>
             <phase>${test-tools.phase}</phase>
             <goals><goal>copy</goal></goals>
             <configuration>
               <skip>${payara.skip}</skip>
-              <artifact>fish.payara.extras:payara-micro:7.2026.11</artifact>
+              <artifact>fish.payara.extras:payara-micro:7.2026.12</artifact>
               <outputDirectory>${project.build.directory}/payara-micro</outputDirectory>
               <stripVersion>true</stripVersion>
             </configuration>

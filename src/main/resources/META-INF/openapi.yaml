@@ -2868,8 +2868,7 @@ components:
       name: sku
       in: path
       description: >-
-        Percent-encoded, also `/`. A path cannot name the skus `.` and `..`, nor one such as `../a`. Payara rejects a path with a backslash, also
-        encoded.
+        Percent-encoded, also `/`. A path cannot name the skus `.` and `..`, nor one such as `../a`.
       required: true
       schema: {type: string}
       example: espresso-beans-1kg

@@ -101,7 +101,7 @@ public record Site(AppServer server, Rows rows) {
    */
   public long inside(String place, String keyPart) {
     return server
-        .immediateLog()
+        .log()
         .lines()
         .filter(line -> line.contains("INSIDE " + place) && line.contains(keyPart))
         .count();
