@@ -359,8 +359,8 @@
         <configuration>
           <java>
             <includes><include>src/*/java/**/*.java</include></includes>
-            <!-- version 2 lays out lambdas differently, in half of the files -->
-            <googleJavaFormat><version>1.37.0</version></googleJavaFormat>
+            <!-- Spotless cannot run 1.37, and version 2 lays out lambdas differently, in half of the files -->
+            <googleJavaFormat><version>1.36.1</version></googleJavaFormat>
           </java>
         </configuration>
       </plugin>

@@ -29,8 +29,8 @@ final class RedisStore implements GatewayStore {
 
   /**
    * Lua helpers that precede each script. {@code call} adds the command's name to errors. ARGV[2]
-   * lists a request's hashes, of which any identifies a retry, and the first is stored. A record
-   * of the second preview has its hash in the field {@code fingerprint}.
+   * lists a request's hashes, of which any identifies a retry, and the first is stored. A record of
+   * the second preview has its hash in the field {@code fingerprint}.
    */
   private static final String PRELUDE =
       """
