@@ -230,7 +230,7 @@ public class ReplyingInbox {
 
   private static boolean isForbidden(Delivery delivery, Function<RequestDocument, ?> parser) {
     try {
-      Object unused = parser.apply(document(delivery.body()));
+      var _ = parser.apply(document(delivery.body()));
       return false;
     } catch (ProblemException e) {
       return e.problem().type() == CommonProblem.FORBIDDEN;

@@ -114,7 +114,7 @@ public final class StripeApi {
   /** Runs delayed work and expiries. Keys are forgotten after 24 hours. /api/idempotent_requests */
   public synchronized void processDueWork() {
     while (!delayedWork.isEmpty() && delayedWork.element().at() <= ledger.now()) {
-      Response unused = delayedWork.remove().work().get();
+      var _ = delayedWork.remove().work().get();
     }
     long now = ledger.now();
     responsesByKey.values().removeIf(stored -> stored.at() + DAY_SECONDS <= now);
