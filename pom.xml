@@ -610,7 +610,7 @@
             <phase>${test-tools.phase}</phase>
             <goals><goal>copy</goal></goals>
             <configuration>
-              <artifact>org.openapitools:openapi-generator-cli:7.29.0</artifact>
+              <artifact>org.openapitools:openapi-generator-cli:7.27.0</artifact>
               <outputDirectory>${project.build.directory}/openapi-generator</outputDirectory>
               <stripVersion>true</stripVersion>
             </configuration>
