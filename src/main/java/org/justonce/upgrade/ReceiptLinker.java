@@ -88,8 +88,8 @@ public class ReceiptLinker {
   }
 
   /**
-   * After a rollback, release 1.1.0 does not recognise the repeated report of a payment that has
-   * left its order, and stores it as further money.
+   * After a rollback, release 1.1.0 did not recognise the repeated report of a payment that had
+   * left its order, and stored it as further money.
    */
   private static void dismissRepeats(LockedReceipt receipt) {
     Payment first = receipt.payment(receipt.id());
