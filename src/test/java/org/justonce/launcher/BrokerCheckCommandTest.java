@@ -152,8 +152,13 @@ class BrokerCheckCommandTest {
 
   @Test
   void aQueueThatGoesWithItsLastConsumerGetsNoConsumer() throws Exception {
+    String rights = "<security-setting match=\"%s\">";
     Queue queue =
-        start()
+        start(
+                port,
+                xml ->
+                    xml.replace(
+                        rights.formatted("justonce.orders"), rights.formatted("short-lived")))
             .createQueue(
                 QueueConfiguration.of("short-lived")
                     .setRoutingType(RoutingType.ANYCAST)
