@@ -19,8 +19,7 @@ import org.justonce.platform.Sha256;
  * <p>An event is appended with a reservation in {@code claimed_by}: {@code @}, a hash of the topic
  * and a hash of the application's name. The event belongs to an application that matches either
  * hash, so the topic or the WAR can be renamed while events wait. The relay (the sending thread)
- * claims an event by appending its token. Earlier releases have this column too, and ignore it
- * while {@code claimed_until} is null.
+ * claims an event by appending its token.
  */
 @ApplicationScoped
 class EventOwner {
