@@ -16,7 +16,7 @@ public final class JavaVersionCheck {
   public static void main(String[] arguments) throws InterruptedException, URISyntaxException {
     if (Runtime.version().feature() < REQUIRED_JAVA) {
       System.err.printf(
-          "Justonce did not start: it needs Java %d or newer, but %s is Java %s%n",
+          "Justonce did not start: it needs Java %d or newer, but %s is Java %s. Run the jar with a newer one%n",
           REQUIRED_JAVA, System.getProperty("java.home"), System.getProperty("java.version"));
       System.exit(StartFailure.EXIT_BAD_SETTINGS);
     }

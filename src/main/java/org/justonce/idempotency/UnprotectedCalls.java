@@ -27,7 +27,7 @@ public class UnprotectedCalls {
    * Waits for a permit, unless the request has one. Anonymous requests take no permit, because
    * attackers could otherwise use up the permits of provider webhooks and the login page.
    *
-   * @throws ProblemException 503 {@code overloaded}
+   * @throws org.justonce.platform.ProblemException 503 {@code overloaded}
    */
   public void begin(HttpServletRequest request) {
     if (!tryBegin(request)) {

@@ -78,7 +78,7 @@ public record ImportOptions(
       return Charset.forName(name);
     } catch (IllegalCharsetNameException | UnsupportedCharsetException e) {
       throw new ProblemException(
-          CommonProblem.INVALID_PARAMETER, "'encoding' must be one such as windows-1250.");
+          CommonProblem.INVALID_PARAMETER, "'encoding' must be a name such as windows-1252.");
     }
   }
 

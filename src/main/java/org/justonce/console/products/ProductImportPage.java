@@ -167,7 +167,7 @@ public class ProductImportPage {
     return switch (productImport.orElseThrow().state()) {
       case READING -> "The file is being read: %d rows so far.".formatted(report.rowsRead());
       case REFUSED ->
-          "The file has %s%s. Nothing was changed. Change how the file is read, or correct it and send it again."
+          "The file has %s%s. Nothing was changed. Correct the file, or choose how it is read, and try again."
               .formatted(
                   Concern.countWithNoun(errorCount, "error"),
                   errorCount > report.problems().size()
