@@ -7,7 +7,7 @@
   <version>1</version>
   <dependencyManagement>
     <dependencies>
-      <dependency><groupId>io.quarkus</groupId><artifactId>quarkus-bom</artifactId><version>4.0.2.1</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>io.quarkus</groupId><artifactId>quarkus-bom</artifactId><version>3.34.2</version><type>pom</type><scope>import</scope></dependency>
     </dependencies>
   </dependencyManagement>
   <dependencies>
@@ -22,7 +22,7 @@
       <plugin>
         <groupId>io.quarkus</groupId>
         <artifactId>quarkus-maven-plugin</artifactId>
-        <version>4.0.2.1</version>
+        <version>3.34.2</version>
         <executions><execution><goals><goal>build</goal></goals></execution></executions>
       </plugin>
     </plugins>
