@@ -65,6 +65,8 @@
     <test.unverified>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.unverified>
     <!-- Java 25 would warn of Netty and the broker's native code -->
     <test.native-access>--enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow</test.native-access>
+    <!-- on two CPUs, the tasks of CompletableFuture would share one thread, so a test's task would wait for those of other tests -->
+    <test.async-threads>-Djava.util.concurrent.ForkJoinPool.common.parallelism=32</test.async-threads>
     <!-- the first tier of tests; the profiles override these -->
     <unit.skip>false</unit.skip>
     <unit.groups/>
@@ -538,7 +540,7 @@
           <statelessTestsetInfoReporter><disable>true</disable></statelessTestsetInfoReporter>
           <forkCount>${unit.forks}</forkCount>
           <!-- Derby compiles each statement to a class, and would keep only 100 -->
-          <argLine>${test.unverified} ${test.native-access} -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=160m -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Duser.timezone=UTC -Dderby.language.statementCacheSize=3000</argLine>
+          <argLine>${test.unverified} ${test.native-access} ${test.async-threads} -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=160m -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Duser.timezone=UTC -Dderby.language.statementCacheSize=3000</argLine>
           <!-- what the tests log is beside their reports -->
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <systemPropertyVariables>
@@ -621,7 +623,7 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <version>3.7.0</version>
         <configuration>
-          <argLine>${it.jit} ${test.native-access} -Duser.timezone=UTC</argLine>
+          <argLine>${it.jit} ${test.native-access} ${test.async-threads} -Duser.timezone=UTC</argLine>
           <includes><include>${it.include}</include></includes>
           <failIfNoTests>true</failIfNoTests>
           <groups>${it.groups}</groups>
