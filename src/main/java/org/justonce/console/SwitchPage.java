@@ -48,6 +48,16 @@ public class SwitchPage extends ReasonForm {
     return failFast.setting().orElse(null);
   }
 
+  /** Why an operator has last changed the setting; empty when this node cannot read it. */
+  public String getLastReason() {
+    return failFast.setting().map(setting -> setting.reason().orElse("none")).orElse("");
+  }
+
+  /** Who has last changed the setting; empty when this node cannot read it. */
+  public String getChangedBy() {
+    return failFast.setting().map(setting -> setting.changedBy().orElse("nobody")).orElse("");
+  }
+
   public boolean isClosedByOperator() {
     return Optional.ofNullable(getSetting())
         .filter(setting -> setting.mode() == FailFastMode.CLOSED)

@@ -44,6 +44,12 @@ class FaceletsTagsTest {
     }
   }
 
+  /** Payara's expressions unwrap an Optional, so they cannot call its methods. */
+  @Test
+  void noExpressionCallsAMethodOfOptional() throws IOException {
+    assertThat(namesInPages("\\.(orElse\\w*|isPresent|get(?=\\(\\)))\\(")).isEmpty();
+  }
+
   /**
    * On WildFly and Payara, a variable that is set while the view is built hides a loop variable of
    * the same name, also inside a tag or an included file.
@@ -59,6 +65,16 @@ class FaceletsTagsTest {
         .isNotEmpty()
         .doesNotContainAnyElementsOf(loopStatuses)
         .doesNotContainAnyElementsOf(loops);
+  }
+
+  /**
+   * When Payara shows a page again after a form's submission, it puts the content of a build-time
+   * loop before all of the loop's siblings. Scripts would then run before the page exists.
+   */
+  @Test
+  void noBuildTimeLoopHasSiblings() throws IOException {
+    assertThat(namesInPages("(?<!<h:panelGroup>)<c:forEach var=\"(\\w+)\"")).isEmpty();
+    assertThat(namesInPages("</c:(forEach)>(?!</h:panelGroup>)")).isEmpty();
   }
 
   private static List<String> namesInPages(String regex) throws IOException {

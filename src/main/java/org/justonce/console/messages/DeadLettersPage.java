@@ -102,6 +102,11 @@ public class DeadLettersPage extends PagedList<DeadLetter> {
     return letter;
   }
 
+  /** Returns how often the detail page's message was delivered, or a dash if that is unknown. */
+  public String getDeliveries() {
+    return letter.failure().map(failure -> String.valueOf(failure.deliveryCount())).orElse("–");
+  }
+
   /** Returns the order id in the dead letter's body, or null. */
   public String orderOf(DeadLetter deadLetter) {
     return EventOrderId.extract(deadLetter.message().text()).orElse(null);
