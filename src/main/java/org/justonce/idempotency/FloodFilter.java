@@ -3,6 +3,7 @@ package org.justonce.idempotency;
 import jakarta.servlet.AsyncContext;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
+import jakarta.servlet.FilterConfig;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.ServletOutputStream;
 import jakarta.servlet.ServletRequest;
@@ -21,14 +22,28 @@ import java.util.concurrent.TimeUnit;
  * blocking a thread. Otherwise a client that ignores {@code Retry-After} would keep the node busy
  * with rejections. The filter rejects nothing itself, so the tenant's other requests are still
  * served. It is registered in web.xml.
+ *
+ * <p>On Payara the response is not delayed. That server ends an asynchronous request's CDI contexts
+ * on another thread, so they would stay attached to the thread that serves the next request.
  */
 public class FloodFilter implements Filter {
 
   private static final Duration DELAY = Duration.ofSeconds(1);
 
+  private boolean delays;
+
+  @Override
+  public void init(FilterConfig config) {
+    delays = !config.getServletContext().getServerInfo().contains("Payara");
+  }
+
   @Override
   public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
       throws IOException, ServletException {
+    if (!delays) {
+      chain.doFilter(request, response);
+      return;
+    }
     DelayedResponse wrapper = new DelayedResponse(request, (HttpServletResponse) response);
     chain.doFilter(request, wrapper);
     if (wrapper.body != null) {

@@ -26,6 +26,7 @@ import org.justonce.it.rig.Call;
 import org.justonce.it.rig.ConsolePages;
 import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.PostgresDatabase;
+import org.justonce.it.rig.ServerKind;
 import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
@@ -135,7 +136,9 @@ class OverloadIT {
     Call call = calls.get();
     long sent = System.nanoTime();
     Answer rejection = call.send();
-    assertThat(Duration.ofNanos(System.nanoTime() - sent)).isGreaterThan(Duration.ofMillis(900));
+    if (ServerKind.ofThisRun() != ServerKind.PAYARA) {
+      assertThat(Duration.ofNanos(System.nanoTime() - sent)).isGreaterThan(Duration.ofMillis(900));
+    }
     assertThat(rejection.summary()).isEqualTo("503 overloaded");
     assertThat(rejection.header("Retry-After")).contains("1");
     return call;
