@@ -16,6 +16,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
+import java.beans.Introspector;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,6 +29,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -477,6 +479,37 @@ class ArchitectureTest {
         .check(main);
     assertThat(main.get(ROOT + "platform.Log").getDirectDependenciesFromSelf())
         .anyMatch(d -> d.getTargetClass().getPackageName().equals("java.util.logging"));
+  }
+
+  /** Payara reads only a record's components as properties, so a page must call its getters. */
+  @Test
+  void noPageReadsARecordsGetterAsAProperty() throws IOException {
+    Set<String> properties = getterProperties(JavaClass::isRecord);
+    assertThat(properties).isNotEmpty();
+    properties.removeAll(
+        getterProperties(type -> !type.isRecord() && type.getName().startsWith(ROOT + "console.")));
+    properties.remove("first"); // A loop's status has it too.
+
+    Pattern use =
+        Pattern.compile(
+            "(?<!action=\")#\\{[^}]*\\.(%s)\\b(?!\\()".formatted(String.join("|", properties)));
+    try (Stream<Path> files = Files.walk(Path.of("src/main/webapp"))) {
+      for (Path page : files.filter(file -> file.toString().endsWith(".xhtml")).toList()) {
+        assertThat(use.matcher(Files.readString(page)).results().map(found -> found.group(1)))
+            .as("%s", page)
+            .isEmpty();
+      }
+    }
+  }
+
+  private Set<String> getterProperties(Predicate<JavaClass> owners) {
+    return main.stream()
+        .filter(owners)
+        .flatMap(type -> type.getMethods().stream())
+        .filter(method -> method.getName().matches("(get|is)[A-Z].*"))
+        .filter(method -> method.getParameters().isEmpty())
+        .map(method -> Introspector.decapitalize(method.getName().replaceFirst("get|is", "")))
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   /** It is loaded on servers that have no Artemis. */
