@@ -43,7 +43,9 @@ class QuietRunOnPostgresIT extends QuietRunContract {
   private final TestBed bed;
 
   QuietRunOnPostgresIT(TestBed bed) {
-    super(site(bed, bed.postgres().create("quiet")), "none is known");
+    super(
+        site(bed, bed.postgres().create("quiet")),
+        "Using PostgreSQL 19.0 which is newer than the version Flyway has been verified with");
     this.bed = bed;
   }
 
