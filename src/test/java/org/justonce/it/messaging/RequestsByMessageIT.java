@@ -156,6 +156,10 @@ class RequestsByMessageIT implements RequestReplyContract {
             "UPDATE customer_order SET expires_at = created_at - INTERVAL '1 hour' WHERE id = '"
                 + firstOrderId
                 + "'");
+    partner.send(ORDERS, "2-" + id, orderJson(1));
+    // The tests' few delivery attempts can end before the expiry, so the sender repeats after it.
+    String expired = "SELECT COUNT(*) FROM customer_order WHERE id = ? AND status = 'EXPIRED'";
+    await().until(() -> app.rows().count(expired, firstOrderId) == 1);
     MessagePartner.Reply reply = partner.request(ORDERS, "2-" + id, orderJson(1));
     assertThat(reply.summary()).isEqualTo("201");
     assertThat(reply.body().getString("id")).isNotEqualTo(firstOrderId);
