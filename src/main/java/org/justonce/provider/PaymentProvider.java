@@ -214,6 +214,10 @@ public final class PaymentProvider {
     return lookUp(REFUNDS, provider -> provider.lookUpRelease(hold));
   }
 
+  public ProviderOutcome<Optional<Instant>> timeOfMovement(String lookupRef) {
+    return lookUp("read balance transactions", provider -> provider.timeOfMovement(lookupRef));
+  }
+
   public ProviderOutcome<ProviderLookups.Events> events(String cursor, Instant until) {
     return lookUp(EVENTS, provider -> provider.events(cursor, until));
   }
@@ -242,7 +246,7 @@ public final class PaymentProvider {
     String fault = "The API key of payment provider " + name() + " may not " + right + ".";
     boolean isFirst = denied.isEmpty();
     if (denied.add(right) && isFirst) {
-      LOG.warn(fault + " What its webhooks miss may stay unnoticed until the key gets this right.");
+      LOG.warn(fault + " Until it may, lost webhooks can stay unnoticed, or value dates be late.");
     }
     return new RejectedByProviderException(DENIED, fault);
   }

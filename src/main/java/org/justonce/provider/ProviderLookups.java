@@ -67,6 +67,12 @@ public interface ProviderLookups {
     return Optional.empty();
   }
 
+  /** Looks up a {@link MovementTime#lookupRef}; empty if the provider has booked no money yet. */
+  default Optional<Instant> timeOfMovement(String lookupRef)
+      throws IOException, TimeoutException, InterruptedException {
+    return Optional.empty();
+  }
+
   /** Makes an open checkout session unpayable; false when the provider cannot do that. */
   boolean cancel(String paymentId) throws IOException, TimeoutException, InterruptedException;
 

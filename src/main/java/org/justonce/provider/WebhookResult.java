@@ -6,7 +6,6 @@ import jakarta.json.JsonObjectBuilder;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import org.justonce.messaging.Delivery;
 import org.justonce.payment.hold.AuthorizationSnapshot;
 import org.justonce.platform.Sha256;
@@ -20,14 +19,18 @@ public sealed interface WebhookResult {
    * @param id the same for each delivery of one event, 1 to 255 characters
    * @param body provider-neutral JSON, the same for each delivery; it may be malformed
    * @param isValidUtf8 false when the body was not UTF-8, so that characters were lost
-   * @param createdAt when the provider made a translated event, or null. It is not in the body,
-   *     because a redelivery must have the hash that an earlier release has stored in the inbox.
+   * @param movement when its money moved. It is not in the body, because a redelivery must have the
+   *     hash that the inbox has stored.
    */
-  record Verified(String id, String body, boolean isValidUtf8, Instant createdAt)
+  record Verified(String id, String body, boolean isValidUtf8, MovementTime movement)
       implements WebhookResult {
 
     public Verified(String id, String body, boolean isValidUtf8) {
-      this(id, body, isValidUtf8, null);
+      this(id, body, isValidUtf8, MovementTime.UNKNOWN);
+    }
+
+    public Verified withMovement(MovementTime time) {
+      return new Verified(id, body, isValidUtf8, time);
     }
 
     /** Wraps a status polled from the provider as an event. Equal results get the same id. */

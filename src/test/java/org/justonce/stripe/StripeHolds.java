@@ -110,6 +110,7 @@ public final class StripeHolds {
 
   private JsonObject markCaptured(String intent, int amount) {
     int remainder = objects.get(intent).getInt("amount") - amount;
+    objects.update(chargeOf(intent), ledger.addBalanceTransaction("charge"));
     objects.update(
         chargeOf(intent), Map.of("captured", true, "amount_captured", amount), "charge.captured");
     if (remainder > 0 && releasesAreRefunds) {

@@ -104,6 +104,20 @@ public final class StripeLedger {
     return completeSession(session, "unpaid");
   }
 
+  /**
+   * Submits a started debit to the bank, which adds its balance transaction days before it
+   * succeeds. support.stripe.com, "Changes to Balance Transaction behavior for debit payment
+   * methods"
+   */
+  public synchronized void submitDebit(String intent) {
+    addCharge(intent);
+  }
+
+  private void addCharge(String intent) {
+    String charge = objects.add("ch", "charge", addBalanceTransaction("charge"));
+    objects.update(intent, Map.of("latest_charge", charge));
+  }
+
   private String completeSession(String id, String paymentStatus) {
     if (!isOpen(id)) {
       throw new IllegalStateException(id + " cannot be paid");
@@ -158,6 +172,9 @@ public final class StripeLedger {
   }
 
   private void markSucceeded(String intent) {
+    if (!get(intent).containsKey("latest_charge")) {
+      addCharge(intent);
+    }
     objects.update(
         intent,
         Map.of("status", "succeeded", "amount_received", get(intent).get("amount")),
@@ -198,14 +215,15 @@ public final class StripeLedger {
     return id;
   }
 
-  /** Returns the field that links a refund to its new transaction. /reports/reporting-categories */
+  /**
+   * Returns the field that links an object to its new transaction. /reports/reporting-categories
+   */
   Map<String, Object> addBalanceTransaction(String category) {
-    return Map.of(
-        "balance_transaction",
-        objects.add(
-            "txn",
-            "balance_transaction",
-            Map.of("type", "refund", "reporting_category", category)));
+    return Map.of("balance_transaction", newBalanceTransaction(category));
+  }
+
+  private String newBalanceTransaction(String category) {
+    return objects.add("txn", "balance_transaction", Map.of("reporting_category", category));
   }
 
   String addRefund(String intent, int amount, String status, Map<String, String> metadata) {
@@ -227,10 +245,18 @@ public final class StripeLedger {
     } else {
       objects.update(
           id,
-          Map.of("status", "failed", "failure_reason", "expired_or_canceled_card"),
+          Map.ofEntries(
+              Map.entry("status", "failed"),
+              Map.entry("failure_reason", "expired_or_canceled_card"),
+              Map.entry("failure_balance_transaction", newBalanceTransaction("refund_failure"))),
           "refund.updated",
           "refund.failed");
     }
+  }
+
+  /** Emits an event for a change that moves no money, such as a bank's reference. /refunds */
+  public synchronized void touchRefund(String id) {
+    objects.update(id, Map.of(), "refund.updated");
   }
 
   /** Opens a dispute over the whole payment, despite any refunds. /disputes/how-disputes-work */
@@ -293,7 +319,16 @@ public final class StripeLedger {
     int change = withdrawn(get(id)) - amount;
     if (change != 0) {
       List<Object> transactions = new ArrayList<>(get(id).getJsonArray("balance_transactions"));
-      transactions.add(Map.of("amount", change, "fee", 1500, "currency", get(id).get("currency")));
+      transactions.add(
+          Map.of(
+              "amount",
+              change,
+              "fee",
+              1500,
+              "currency",
+              get(id).get("currency"),
+              "created",
+              now()));
       objects.update(
           id,
           Map.of("balance_transactions", transactions),

@@ -13,10 +13,12 @@ import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import org.justonce.application.json.NullableText;
 import org.justonce.application.json.RequestDocument;
+import org.justonce.application.json.TimestampField;
 import org.justonce.outbound.OutboundRequest;
 import org.justonce.outbound.OutboundResponse;
 import org.justonce.payment.hold.AuthorizationSnapshot;
 import org.justonce.payment.reversal.PaymentReversalFact;
+import org.justonce.provider.MovementTime;
 import org.justonce.provider.PaymentEventReader;
 import org.justonce.provider.ProviderHttp;
 import org.justonce.provider.ProviderLookups;
@@ -157,9 +159,11 @@ record GenericLookups(ProviderSettings provider, ProviderHttp http) implements P
 
   private static WebhookResult.Verified event(
       String type, JsonObjectBuilder data, RequestDocument source) throws IOException {
+    Instant movedAt = TimestampField.readOptional(source, "movedAt");
     ProviderPayment.requireValid(source);
     return WebhookResult.Verified.ofLookup(
-        JSON.createObjectBuilder().add("type", type).add("data", data).build().toString());
+            JSON.createObjectBuilder().add("type", type).add("data", data).build().toString())
+        .withMovement(MovementTime.at(movedAt));
   }
 
   private byte[] send(String method, String paymentId, String subpath)

@@ -195,6 +195,12 @@ public class PaymentDeliveries {
     }
   }
 
+  /** Whether the event was applied before. Transaction: a new one. */
+  @Transactional(Transactional.TxType.REQUIRES_NEW)
+  public boolean isKnown(String provider, WebhookResult.Verified event) {
+    return eventStore.isInInbox(event.toDelivery(provider));
+  }
+
   private boolean confirmIfRecorded(PaymentEvent event, Arrival arrival) {
     boolean isRecorded =
         event instanceof PaymentEvent.Settled settled
@@ -231,7 +237,7 @@ public class PaymentDeliveries {
 
   private static Arrival arrival(Delivery delivery, WebhookResult.Verified event) {
     Arrival arrival = arrival(delivery, Door.CALLBACK);
-    Instant time = event.createdAt();
+    Instant time = event.movement().time();
     return time == null || time.isAfter(StoredInstant.now().plus(Duration.ofDays(1)))
         ? arrival
         : arrival.withValueDate(BusinessTime.dayOf(time));

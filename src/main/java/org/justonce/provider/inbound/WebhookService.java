@@ -34,7 +34,7 @@ class WebhookService {
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(2);
 
   @Inject private PaymentProviders providers;
-  @Inject private PaymentDeliveries deliveries;
+  @Inject private ProviderEventReceiver receiver;
   @Inject private MessageFailures failures;
   @Inject private ProviderEventStore events;
   @Inject private RejectedWebhooks refused;
@@ -92,7 +92,7 @@ class WebhookService {
                     new ProblemException(
                         CommonProblem.BUSY, "Too many callbacks are being processed."));
     try {
-      return deliveries.receiveWebhook(provider, callback);
+      return receiver.receiveWebhook(providers.find(provider).orElseThrow(), callback);
     } catch (PaymentEventReader.Unreadable e) {
       events.recordInNewTransaction(provider, delivery, ProviderEventStore.Reason.UNREADABLE);
       throw new ProblemException(CommonProblem.MALFORMED_REQUEST, e.getMessage());

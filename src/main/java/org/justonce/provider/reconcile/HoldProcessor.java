@@ -20,7 +20,7 @@ import org.justonce.provider.ProviderLookups.PaymentState;
 import org.justonce.provider.ProviderOutcome;
 import org.justonce.provider.ProviderOutcome.Cause;
 import org.justonce.provider.WebhookResult;
-import org.justonce.provider.inbound.PaymentDeliveries;
+import org.justonce.provider.inbound.ProviderEventReceiver;
 import org.justonce.recovery.Recoveries;
 import org.justonce.recovery.Recovery;
 
@@ -34,7 +34,7 @@ import org.justonce.recovery.Recovery;
 record HoldProcessor(
     CaptureService captures,
     ReleaseService releases,
-    PaymentDeliveries eventReceiver,
+    ProviderEventReceiver eventReceiver,
     Recoveries recoveries) {
 
   private static final Duration MAX_LOOKUP_INTERVAL = Duration.ofHours(1);
@@ -91,7 +91,7 @@ record HoldProcessor(
     if (answer != null) {
       releases.confirm(hold, answer.releaseRef());
       for (WebhookResult.Verified refund : answer.realRefunds()) {
-        eventReceiver.receivePolledEvent(provider.name(), refund, false);
+        eventReceiver.receivePolledEvent(provider, refund, false);
       }
     }
     return releases.tryEndLookup(hold, answer != null)
@@ -121,7 +121,7 @@ record HoldProcessor(
         .ifPresent(
             event ->
                 eventReceiver.receivePolledEvent(
-                    provider.name(), event, hold.status() == AuthorizationStatus.HELD));
+                    provider, event, hold.status() == AuthorizationStatus.HELD));
     return remoteLookup;
   }
 
@@ -211,8 +211,7 @@ record HoldProcessor(
   private ProviderOutcome<?> capture(PaymentProvider provider, AuthorizationSnapshot hold) {
     return switch (provider.capture(hold)) {
       case ProviderOutcome.Done(Optional<WebhookResult.Verified> event) -> {
-        event.ifPresent(
-            capture -> eventReceiver.receivePolledEvent(provider.name(), capture, false));
+        event.ifPresent(capture -> eventReceiver.receivePolledEvent(provider, capture, false));
         yield event.isEmpty()
             ? awaitPendingCapture(provider, hold)
             : scheduleLookup(hold, provider.pollInterval());
@@ -266,7 +265,7 @@ record HoldProcessor(
         || (recheck.resultIfDone().isEmpty()
             && hold.expiresAt().plus(RELEASE_TIMEOUT).isBefore(StoredInstant.now()))) {
       eventReceiver.receivePolledEvent(
-          provider.name(), WebhookResult.Verified.ofEndedHold(hold, true), false);
+          provider, WebhookResult.Verified.ofEndedHold(hold, true), false);
     } else if (!hasState(PaymentState.PAID, recheck) && !hasState(PaymentState.ENDED, recheck)) {
       return response.resultIfDone().isEmpty()
           ? response

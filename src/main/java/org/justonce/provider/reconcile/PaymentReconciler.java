@@ -15,7 +15,7 @@ import org.justonce.provider.ProviderLookups.PaymentState;
 import org.justonce.provider.ProviderOutcome;
 import org.justonce.provider.WebhookResult;
 import org.justonce.provider.checkout.CheckoutSessionStore;
-import org.justonce.provider.inbound.PaymentDeliveries;
+import org.justonce.provider.inbound.ProviderEventReceiver;
 
 /**
  * Looks up a provider's hosted checkout pages or a payment's refunds, and books the results.
@@ -23,7 +23,7 @@ import org.justonce.provider.inbound.PaymentDeliveries;
  * <p>Transaction: none is held during a call; each result is applied in its own.
  */
 @NodeSingleton
-record PaymentReconciler(PaymentDeliveries eventReceiver, CheckoutSessionStore checkoutStore) {
+record PaymentReconciler(ProviderEventReceiver eventReceiver, CheckoutSessionStore checkoutStore) {
 
   private static final Log LOG = Log.of(PaymentReconciler.class);
 
@@ -88,7 +88,7 @@ record PaymentReconciler(PaymentDeliveries eventReceiver, CheckoutSessionStore c
     if (lookup instanceof ProviderOutcome.Done<ProviderLookups.PaymentLookup> done) {
       done.result()
           .event()
-          .ifPresent(event -> eventReceiver.receivePolledEvent(provider.name(), event, true));
+          .ifPresent(event -> eventReceiver.receivePolledEvent(provider, event, true));
       if (done.result().state() == PaymentState.AUTHORIZED
           && checkoutStore.polledPages(page.orderId(), page.provider()).stream()
               .anyMatch(polledPage -> polledPage.paymentId().equals(page.paymentId()))) {
@@ -121,7 +121,7 @@ record PaymentReconciler(PaymentDeliveries eventReceiver, CheckoutSessionStore c
       PaymentProvider provider, List<WebhookResult.Verified> events) {
     List<PaymentReversalFact> refunds = new ArrayList<>();
     for (WebhookResult.Verified event : events) {
-      eventReceiver.receivePolledEvent(provider.name(), event, false);
+      eventReceiver.receivePolledEvent(provider, event, false);
       if (PaymentEventReader.ofCallback(provider.name(), event.body())
           instanceof PaymentEvent.GivenBack refund) {
         refunds.add(refund.fact());

@@ -13,7 +13,7 @@ import org.justonce.provider.ProviderAccountStore;
 import org.justonce.provider.ProviderLookups;
 import org.justonce.provider.ProviderOutcome;
 import org.justonce.provider.ProviderOutcome.Cause;
-import org.justonce.provider.inbound.PaymentDeliveries;
+import org.justonce.provider.inbound.ProviderEventReceiver;
 
 /**
  * Processes the work items of a provider's queue, its {@link Lane}: sends refunds, captures and
@@ -29,7 +29,7 @@ record Reconciliation(
     DueWork dueWork,
     WorkItemStore items,
     PaymentReconciler paymentReconciler,
-    PaymentDeliveries eventReceiver,
+    ProviderEventReceiver eventReceiver,
     RefundSender refundSender,
     HoldProcessor holdProcessor)
     implements Lane.Work {
@@ -154,9 +154,7 @@ record Reconciliation(
     for (int i = 0; i < MAX_EVENT_BATCHES && hasMore; i++) {
       switch (provider.events(cursor, until)) {
         case ProviderOutcome.Done(ProviderLookups.Events batch) -> {
-          batch
-              .events()
-              .forEach(event -> eventReceiver.receivePolledEvent(provider.name(), event, true));
+          batch.events().forEach(event -> eventReceiver.receivePolledEvent(provider, event, true));
           cursor = batch.cursor();
           accounts.advanceCursor(provider.name(), cursor);
           hasMore = batch.hasMore();

@@ -4,8 +4,10 @@ import jakarta.json.JsonArray;
 import jakarta.json.JsonNumber;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
+import java.util.Comparator;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.justonce.payment.reversal.PaymentReversalFact;
 import org.justonce.payment.reversal.PaymentReversalFact.Change;
 
@@ -51,6 +53,18 @@ record StripeDispute(Change change, long amount, String reason) {
   static int tieBreakMs(JsonObject dispute) {
     int count = balanceTransactions(dispute).size();
     return count > 2 || dispute.getString("status", "").equals("prevented") ? count : 0;
+  }
+
+  /** The newest withdrawal or reinstatement. */
+  static Optional<JsonObject> lastTransaction(JsonObject dispute) {
+    return balanceTransactions(dispute).stream()
+        .flatMap(item -> item instanceof JsonObject entry ? Stream.of(entry) : Stream.empty())
+        .filter(entry -> StripeFields.instant(entry, "created") != null)
+        .max(Comparator.comparing(entry -> StripeFields.instant(entry, "created")));
+  }
+
+  static boolean isReinstatement(JsonObject transaction) {
+    return transaction.get("amount") instanceof JsonNumber sum && sum.longValue() > 0;
   }
 
   private static JsonArray balanceTransactions(JsonObject dispute) {

@@ -11,7 +11,6 @@ import jakarta.json.JsonNumber;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonValue;
-import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -24,6 +23,7 @@ import org.justonce.payment.reversal.PaymentReversalFact;
 import org.justonce.platform.Sha256;
 import org.justonce.platform.StoredText;
 import org.justonce.platform.StrictJson;
+import org.justonce.provider.MovementTime;
 import org.justonce.provider.PaymentEventReader;
 import org.justonce.provider.ProviderSettings;
 import org.justonce.provider.WebhookResult;
@@ -80,6 +80,7 @@ final class StripeEvent {
 
   private final JsonObject event;
   private final JsonObject dataObject;
+  private final StripeMovement movement;
 
   /** Fields that a lookup adds to the translation, because Stripe's object lacks them. */
   private final Map<String, String> extraFields;
@@ -88,6 +89,7 @@ final class StripeEvent {
     this.extraFields = extraFields;
     this.event = event;
     this.dataObject = object(object(event, "data"), "object");
+    this.movement = new StripeMovement(dataObject, StripeFields.instant(event, "created"));
   }
 
   /** Reads an event that Stripe has signed. */
@@ -124,7 +126,8 @@ final class StripeEvent {
             .add("data", JSON.createObjectBuilder().add("object", dataObject))
             .build();
     return switch (new StripeEvent(event, extraFields).translate()) {
-      case WebhookResult.Verified translated -> WebhookResult.Verified.ofLookup(translated.body());
+      case WebhookResult.Verified translated ->
+          WebhookResult.Verified.ofLookup(translated.body()).withMovement(translated.movement());
       case WebhookResult.Ignored _, WebhookResult.Rejected _ ->
           throw new IllegalArgumentException("It names no order.");
     };
@@ -183,7 +186,7 @@ final class StripeEvent {
   private WebhookResult settledEvent(String intent, String amountField) {
     JsonObjectBuilder data = paymentData(intent, dataObject.get(amountField));
     add(data, PaymentEventReader.MADE_AT, isManualCapture() ? time(event, "created", 0) : null);
-    return providerNeutralEvent("payment.settled", data);
+    return providerNeutralEvent("payment.settled", data).withMovement(movement.ofPayment(intent));
   }
 
   private boolean isManualCapture() {
@@ -217,11 +220,10 @@ final class StripeEvent {
     if (metadata(StripeProtocol.REFUND_ID) == null) {
       add(data, PaymentEventReader.MADE_AT, time(dataObject, "created", 0));
     }
-    return providerNeutralEvent(
+    PaymentReversalFact.Change change =
         PaymentReversalFact.Change.ofRefundStatus(
-                StripeProtocol.refundStatus(text(dataObject, "status")))
-            .type(),
-        data);
+            StripeProtocol.refundStatus(text(dataObject, "status")));
+    return providerNeutralEvent(change.type(), data).withMovement(movement.ofRefund(change));
   }
 
   private WebhookResult dispute() {
@@ -236,7 +238,8 @@ final class StripeEvent {
     add(data, StripeProtocol.ORDER_ID, orderId());
     JsonObjectBuilder translation = JSON.createObjectBuilder().add("type", dispute.change().type());
     add(translation, "timestamp", time(event, "created", StripeDispute.tieBreakMs(dataObject)));
-    return verified(translation.add("data", data).build());
+    return verified(translation.add("data", data).build())
+        .withMovement(movement.ofDispute(dispute.change()));
   }
 
   /** The payment intent that the object refers to, or its charge if it is too old to have one. */
@@ -259,7 +262,7 @@ final class StripeEvent {
     return data;
   }
 
-  private WebhookResult providerNeutralEvent(String type, JsonObjectBuilder data) {
+  private WebhookResult.Verified providerNeutralEvent(String type, JsonObjectBuilder data) {
     add(data, StripeProtocol.ORDER_ID, orderId());
     add(data, StripeProtocol.INSTALLATION, metadata(StripeProtocol.INSTALLATION));
     new TreeMap<>(extraFields).forEach(data::add);
@@ -282,16 +285,15 @@ final class StripeEvent {
     return JSON.createObjectBuilder(event).remove("pending_webhooks").build();
   }
 
-  private WebhookResult verified(JsonObject translation) {
+  private WebhookResult.Verified verified(JsonObject translation) {
     String body = translation.toString();
     String id = text(event, "id");
     boolean hasId =
         id != null
             && id.length() <= Delivery.MAX_ID_LENGTH
             && StoredText.FORM.matcher(id).matches();
-    String created = time(event, "created", 0);
     return new WebhookResult.Verified(
-        hasId ? id : Sha256.hex(body), body, true, created == null ? null : Instant.parse(created));
+        hasId ? id : Sha256.hex(body), body, true, MovementTime.at(movement.eventTime()));
   }
 
   private String orderId() {

@@ -24,10 +24,16 @@ final class StripeFields {
 
   /** Returns a field of epoch seconds, plus the offset, in ISO 8601; null if it is absent or 0. */
   static String time(JsonObject parent, String name, int offsetMs) {
+    Instant time = instant(parent, name);
+    return time == null ? null : time.plusMillis(offsetMs).toString();
+  }
+
+  /** Returns a field of epoch seconds; null if it is absent or 0. */
+  static Instant instant(JsonObject parent, String name) {
     return parent.get(name) instanceof JsonNumber second
             && second.longValue() > 0
             && second.longValue() < Instant.MAX.getEpochSecond()
-        ? Instant.ofEpochSecond(second.longValue()).plusMillis(offsetMs).toString()
+        ? Instant.ofEpochSecond(second.longValue())
         : null;
   }
 

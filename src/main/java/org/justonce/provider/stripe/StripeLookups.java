@@ -201,6 +201,12 @@ final class StripeLookups implements ProviderLookups {
   }
 
   @Override
+  public Optional<Instant> timeOfMovement(String lookupRef)
+      throws IOException, TimeoutException, InterruptedException {
+    return StripeMovement.lookUp(stripe, lookupRef);
+  }
+
+  @Override
   public boolean cancel(String paymentId)
       throws IOException, TimeoutException, InterruptedException {
     try {

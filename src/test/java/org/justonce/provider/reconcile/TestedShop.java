@@ -52,6 +52,7 @@ import org.justonce.provider.generic.GenericProtocol;
 import org.justonce.provider.inbound.AuthorizationEvents;
 import org.justonce.provider.inbound.EarlyHolds;
 import org.justonce.provider.inbound.PaymentDeliveries;
+import org.justonce.provider.inbound.ProviderEventReceiver;
 import org.justonce.provider.inbound.SharedAccounts;
 import org.justonce.provider.stripe.StripeProtocol;
 import org.justonce.recovery.Recoveries;
@@ -123,6 +124,7 @@ public final class TestedShop implements AutoCloseable {
 
   private final PaymentRequestService paymentRequestService;
   private final PaymentDeliveries deliveries;
+  private final ProviderEventReceiver eventReceiver;
   private final EarlyHolds earlyHolds;
 
   public TestedShop(DataSource migratedDatabase) {
@@ -170,11 +172,12 @@ public final class TestedShop implements AutoCloseable {
                 paymentRequests,
                 authorizationEvents,
                 new ProviderEventStore(container.entityManager, container.database, noOpCounts)));
-    PaymentReconciler paymentReconciler = new PaymentReconciler(deliveries, checkoutStore);
+    eventReceiver = new ProviderEventReceiver(deliveries);
+    PaymentReconciler paymentReconciler = new PaymentReconciler(eventReceiver, checkoutStore);
     Recoveries storedRecoveries =
         container.proxyOf(Recoveries.class, new Recoveries(container.database));
     HoldProcessor holdProcessor =
-        new HoldProcessor(services.captures, services.releases, deliveries, storedRecoveries);
+        new HoldProcessor(services.captures, services.releases, eventReceiver, storedRecoveries);
     paymentRequestService = new PaymentRequestService(paymentRequests, accounts);
     workItems = container.proxyOf(WorkItemStore.class, new WorkItemStore(container.database));
     reconciliation =
@@ -184,7 +187,7 @@ public final class TestedShop implements AutoCloseable {
             container.proxyOf(DueWork.class, new DueWork(workItems, accounts, container.database)),
             workItems,
             paymentReconciler,
-            deliveries,
+            eventReceiver,
             new RefundSender(paymentReconciler, services.refundOutcomes, storedRecoveries),
             holdProcessor);
     onDemandLookups =
@@ -441,7 +444,7 @@ public final class TestedShop implements AutoCloseable {
               event.toString(), SECRET, Instant.now().getEpochSecond());
       if (providers.callback(provider, name -> List.of(signature), event.toString().getBytes(UTF_8))
           instanceof WebhookResult.Verified verified) {
-        deliveries.receiveWebhook(provider, verified);
+        eventReceiver.receiveWebhook(providers.find(provider).orElseThrow(), verified);
       }
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException(e);

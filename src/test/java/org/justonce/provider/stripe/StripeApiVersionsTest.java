@@ -12,6 +12,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.justonce.provider.MovementTime;
 import org.justonce.provider.ProviderSettings;
 import org.justonce.provider.WebhookResult;
 
@@ -36,7 +37,7 @@ class StripeApiVersionsTest {
   }
 
   private static WebhookResult translation(String json) {
-    return new WebhookResult.Verified("evt_1", json, true, CREATED);
+    return new WebhookResult.Verified("evt_1", json, true, MovementTime.at(CREATED));
   }
 
   /** If this fails, read the library's changelog, and add the new version's objects below. */

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.provider.MovementTime;
 import org.justonce.provider.ProviderEventStore;
 import org.justonce.provider.ProviderSettings;
 import org.justonce.provider.WebhookResult;
@@ -155,7 +156,7 @@ class StripeProtocolTest {
                 "evt_1",
                 "{\"type\":\"payment.expired\",\"data\":{\"providerRef\":\"cs_1\",\"orderId\":\"o-1\"}}",
                 true,
-                Instant.parse("2026-12-31T23:00:00Z")));
+                MovementTime.at(Instant.parse("2026-12-31T23:00:00Z"))));
   }
 
   /** The dispute is over 2000 EUR. A transaction in USD has its exchange rate after the @. */
