@@ -193,13 +193,6 @@ groups:
         annotations:
           summary: "Redis accepts no new idempotency keys. The log of {{ $labels.instance }} says why."
           runbook: src/docs/run/alerts.md#the-gateways-redis-fails
-      - alert: JustonceGatewayDegraded
-        expr: justonce_gateway_store_degraded > 0 unless justonce_gateway_store_failing > 0
-        for: 1m
-        labels: {severity: critical}
-        annotations:
-          summary: "Redis could lose idempotency keys. The log of {{ $labels.instance }} says why."
-          runbook: src/docs/run/alerts.md#the-gateways-redis-fails
       - alert: JustonceRepliesUndeliverable
         expr: max(justonce_replies_undeliverable) > 0
         for: 10m

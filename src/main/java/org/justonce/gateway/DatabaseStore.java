@@ -12,8 +12,13 @@ import org.justonce.idempotency.KeyClaim;
 import org.justonce.idempotency.RecordId;
 import org.justonce.idempotency.StoredAnswer;
 
-/** Stores the gateway's idempotency records in the same table as the API's records. */
-record DatabaseStore(Transactions transactions) implements GatewayStore {
+/**
+ * Stores the gateway's idempotency records in the same table as the API's records.
+ *
+ * @param tombstoneLifetime empty if tombstones are disabled
+ */
+record DatabaseStore(Transactions transactions, Optional<Duration> tombstoneLifetime)
+    implements GatewayStore {
 
   /** Short, because concurrent requests lock a key only while they claim or complete it. */
   private static final Duration LOCK_TIMEOUT = Duration.ofMillis(500);
@@ -31,8 +36,17 @@ record DatabaseStore(Transactions transactions) implements GatewayStore {
 
   @Override
   public ClaimResult claim(KeyClaim claim) {
+    KeyClaim longerClaim =
+        new KeyClaim(
+            claim.id(),
+            claim.fingerprint(),
+            claim.owner(),
+            claim.lease(),
+            claim.retention().plus(tombstoneLifetime.orElse(Duration.ZERO)),
+            claim.takesOver(),
+            claim.request());
     return transactions.run(
-        store -> store.claim(claim, LOCK_TIMEOUT), ClaimResult.Claimed.class::isInstance);
+        store -> store.claim(longerClaim, LOCK_TIMEOUT), ClaimResult.Claimed.class::isInstance);
   }
 
   @Override
@@ -57,7 +71,7 @@ record DatabaseStore(Transactions transactions) implements GatewayStore {
 
   /** Reports no fault, because a separate health check covers the database. */
   @Override
-  public Optional<StoreFault> fault() {
+  public Optional<String> fault() {
     return Optional.empty();
   }
 

@@ -47,12 +47,12 @@ class Gateway {
   private Duration maxPermitWait;
 
   private final Map<String, UpstreamService> services = new ConcurrentHashMap<>();
+  private final StoreHealth storeHealth = new StoreHealth();
   private volatile ScheduledThreadPoolExecutor timeoutTimer;
   private volatile GatewayStore store;
   private volatile HeldKeys heldKeys;
   private volatile boolean isStopping;
   private volatile FairQueue.Lane streamPermits;
-  private volatile StoreHealth storeHealth = new StoreHealth(true);
 
   /** Makes the gateway reject writes after SIGTERM. Payara would accept and then abort them. */
   private final Thread shutdownHook = new Thread(() -> isStopping = true);
@@ -76,14 +76,13 @@ class Gateway {
     GatewaySettings settings =
         GatewaySettings.read(
             config.getPropertyNames(), name -> config.getOptionalValue(name, String.class));
-    storeHealth = new StoreHealth(settings.checksPersistence());
     gauges.show(
         "justonce_gateway_store_failing",
         "1 while Redis takes no new keys.",
         () -> storeHealth.isFailing() ? 1 : 0);
     gauges.show(
         "justonce_gateway_store_degraded",
-        "1 while Redis fails, or could forget keys.",
+        "1 while the gateway's health is degraded.",
         () -> isDegraded() ? 1 : 0);
     if (settings.routes().isEmpty()) {
       return false;
@@ -95,7 +94,7 @@ class Gateway {
         settings
             .redis()
             .<GatewayStore>map(redis -> new RedisStore(redis, keyRules.tombstones()))
-            .orElseGet(() -> new DatabaseStore(transactions));
+            .orElseGet(() -> new DatabaseStore(transactions, keyRules.tombstones()));
     heldKeys = new HeldKeys(store);
     Runtime.getRuntime().addShutdownHook(shutdownHook);
     streamPermits = FairQueue.laneWithReserve(settings.maxStreams());
@@ -113,15 +112,12 @@ class Gateway {
           route.name(),
           new UpstreamService(
               route, client, new RouteMetrics(route, meters), maxPermitWait, streamPermits));
-      LOG.info("The gateway forwards " + route.prefix() + "/ to " + route.url() + "/");
-      if (route.delivery().isEmpty()) {
-        LOG.warn(
-            "After a timeout or a 5xx the service of "
-                + route
-                + " gets the request again, and acts twice unless it knows idempotency keys. Choose justonce.gateway.routes."
-                + route.name()
-                + ".delivery: at-most-once, or at-least-once");
-      }
+      LOG.info(
+          "The gateway forwards %s/ to %s/, with the delivery %s"
+              .formatted(
+                  route.prefix(),
+                  route.url(),
+                  route.atMostOnce() ? "at-most-once" : "at-least-once"));
     }
     return true;
   }
@@ -137,7 +133,7 @@ class Gateway {
 
   /** Whether the last {@link #checkStore} found a fault. */
   boolean isDegraded() {
-    return storeHealth.isDegraded();
+    return storeHealth.isFailing();
   }
 
   private void checkStore() {

@@ -13,6 +13,7 @@ import org.justonce.idempotency.KeyRules;
 import org.justonce.idempotency.Patience;
 import org.justonce.idempotency.StoredAnswer;
 import org.justonce.idempotency.StoredAnswer.Header;
+import org.justonce.platform.CommonProblem;
 import org.justonce.platform.KeyAction;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
@@ -89,7 +90,11 @@ final class GatewayCall {
                   IdempotencyProblem.REQUEST_IN_PROGRESS,
                   "The first request with this key is still running.");
       case ClaimResult.Expired _ -> throw IdempotencyProblem.keyExpired();
-      case ClaimResult.Abandoned _ -> throw NoResponseException.effectUnknown();
+      case ClaimResult.Abandoned _ ->
+          throw new ProblemException(
+              CommonProblem.EFFECT_UNKNOWN,
+              "The service may have processed an earlier attempt, and the route's delivery is"
+                  + " at-most-once. Ask the service what it did.");
     };
   }
 

@@ -8,8 +8,8 @@ import org.eclipse.microprofile.health.HealthCheckResponseBuilder;
 import org.eclipse.microprofile.health.Readiness;
 
 /**
- * A readiness check that reports "degraded" when the gateway's Redis fails or could lose
- * idempotency keys. The check stays up, because the node's own API does not need Redis.
+ * A readiness check that reports "degraded" while the gateway's Redis gets no new idempotency keys.
+ * The check stays up, because the node's own API does not need Redis.
  */
 @Readiness
 @ApplicationScoped

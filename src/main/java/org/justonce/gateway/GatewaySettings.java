@@ -19,11 +19,9 @@ import org.justonce.setting.Setting;
  * The validated {@code justonce.gateway.*} settings.
  *
  * @param redis empty when the idempotency records are in the database
- * @param checksPersistence whether health reports "degraded" if Redis could lose keys in a crash
  * @param maxStreams the node's limit on concurrent large uploads, downloads and event streams
  */
-record GatewaySettings(
-    List<Route> routes, Optional<RedisSettings> redis, boolean checksPersistence, int maxStreams) {
+record GatewaySettings(List<Route> routes, Optional<RedisSettings> redis, int maxStreams) {
 
   private static final String PREFIX = "justonce.gateway.";
   private static final String ROUTE_VARIABLE_PREFIX = "JUSTONCE_GATEWAY_ROUTES_";
@@ -47,13 +45,11 @@ record GatewaySettings(
     SettingsParser parser = new SettingsParser(values, new TreeSet<>());
     List<Route> routes = parser.routeNames(names).stream().map(parser::route).toList();
     Optional<RedisSettings> redis = parser.redis();
-    boolean checksPersistence =
-        Boolean.parseBoolean(parser.valueOrDefault(Setting.REDIS_CHECK_PERSISTENCE, ""));
     int maxStreams = Integer.parseInt(parser.valueOrDefault(Setting.GATEWAY_MAX_STREAMS, ""));
     if (!parser.errors().isEmpty()) {
       throw new IllegalArgumentException(String.join("; ", parser.errors()));
     }
-    return new GatewaySettings(routes, redis, checksPersistence, maxStreams);
+    return new GatewaySettings(routes, redis, maxStreams);
   }
 
   /** Parses settings and collects all errors, instead of stopping at the first. */
@@ -88,7 +84,7 @@ record GatewaySettings(
           valueOrDefault(Setting.ROUTE_AUTH_HEADER, name),
           validValue(Setting.ROUTE_SECRET, name),
           Duration.parse(valueOrDefault(Setting.ROUTE_TIMEOUT, name)),
-          validValue(Setting.ROUTE_DELIVERY, name),
+          valueOrDefault(Setting.ROUTE_DELIVERY, name).equals("at-most-once"),
           Boolean.parseBoolean(valueOrDefault(Setting.ROUTE_KEY_REQUIRED, name)),
           Integer.parseInt(valueOrDefault(Setting.ROUTE_MAX_CONCURRENT, name)),
           Stream.of(valueOrDefault(Setting.ROUTE_HARMLESS_STATUSES, name).split(" *, *", -1))
@@ -131,12 +127,14 @@ record GatewaySettings(
         return Optional.empty();
       }
       requireSet("redis.url");
-      int replicas = Integer.parseInt(valueOrDefault(Setting.REDIS_REPLICAS, ""));
+      Optional<Integer> replicas = validValue(Setting.REDIS_REPLICAS, "").map(Integer::valueOf);
+      boolean checksPersistence =
+          Boolean.parseBoolean(valueOrDefault(Setting.REDIS_CHECK_PERSISTENCE, ""));
       Optional<String> sentinelPassword = rawValue("redis.sentinel-password");
       return parse(
           "redis.url",
           RedisSettings.URL_FORMATS,
-          url -> RedisSettings.of(url, sentinelPassword, replicas));
+          url -> RedisSettings.of(url, sentinelPassword, replicas, checksPersistence));
     }
 
     private Optional<String> rawValue(String name) {

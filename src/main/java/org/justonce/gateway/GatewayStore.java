@@ -19,7 +19,10 @@ import org.justonce.idempotency.StoredAnswer;
  */
 interface GatewayStore extends AutoCloseable {
 
-  /** Claims the key. Of several concurrent requests, exactly one gets {@code Claimed}. */
+  /**
+   * Claims the key. Of several concurrent requests, exactly one gets {@code Claimed}. Only a
+   * response leaves a tombstone, so a record without one lasts as long as that tombstone would.
+   */
   ClaimResult claim(KeyClaim claim);
 
   /** Returns the key's stored response, unless it has expired. */
@@ -34,8 +37,8 @@ interface GatewayStore extends AutoCloseable {
   /** Restarts each claim's lease at its own duration. Returns the claims that lost their keys. */
   List<KeyClaim> renew(Collection<KeyClaim> claims);
 
-  /** Checks whether the store rejects new keys or could lose keys. Never throws. */
-  Optional<StoreFault> fault();
+  /** Returns the reason, if any, why the store rejects new keys. Never throws. */
+  Optional<String> fault();
 
   @Override
   void close();

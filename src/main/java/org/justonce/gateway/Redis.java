@@ -2,23 +2,20 @@ package org.justonce.gateway;
 
 import java.net.SocketTimeoutException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Predicate;
+import java.util.function.Function;
+import org.justonce.gateway.RedisDurability.Write;
 import redis.clients.jedis.BuilderFactory;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.ConnectionPoolConfig;
 import redis.clients.jedis.DefaultJedisClientConfig;
-import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.SslOptions;
@@ -42,20 +39,23 @@ import redis.clients.jedis.util.Pool;
 final class Redis implements AutoCloseable {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
-
-  /** Must be shorter than the socket timeout, {@link #TIMEOUT}. */
-  private static final Duration REPLICA_WAIT = Duration.ofSeconds(1);
-
-  private static final int MAX_FSYNC_WAITS = 4;
   private static final int POOL_SIZE = 64;
 
   private final RedisSettings settings;
-  private final Map<HostAndPort, RedisServer> servers = new ConcurrentHashMap<>();
+  private final JedisClientConfig client;
+  private final RedisDurability durability;
   private final Lock connectLock = new ReentrantLock();
   private volatile ConnectionProvider connections;
 
   Redis(RedisSettings settings) {
     this.settings = settings;
+    this.client =
+        clientConfig()
+            .user(settings.user())
+            .password(settings.password())
+            .database(settings.database())
+            .build();
+    this.durability = new RedisDurability(settings, client);
   }
 
   /** Whether Redis is a cluster, in which some keys can be available while others are not. */
@@ -67,12 +67,12 @@ final class Redis implements AutoCloseable {
    * Runs a script. The script must be idempotent, as it is retried on a dead pooled connection.
    *
    * @param keys the script's keys, which must be in one hash slot
-   * @param needsDurability whether a result stands for a write that must reach the replicas and the
-   *     disk
-   * @throws StoreDownException if Redis fails or rejects the script, or too few replicas confirm
+   * @param writeOf tells from a result what the script has written
+   * @throws StoreDownException if Redis fails or rejects the script
+   * @throws UnconfirmedWriteException if Redis could forget what the script has written
    */
   Object run(
-      byte[] script, List<byte[]> keys, List<byte[]> arguments, Predicate<Object> needsDurability) {
+      byte[] script, List<byte[]> keys, List<byte[]> arguments, Function<Object, Write> writeOf) {
     CommandArguments command =
         new CommandArguments(Protocol.Command.EVAL).add(script).add(keys.size());
     keys.forEach(command::key);
@@ -81,20 +81,18 @@ final class Redis implements AutoCloseable {
     try {
       ConnectionProvider provider = connections();
       return provider instanceof ClusterConnectionProvider cluster
-          ? new ClusterExecutor(cluster, needsDurability).run(eval)
-          : runOnPrimary(provider, eval, needsDurability);
+          ? new ClusterExecutor(cluster, writeOf).run(eval)
+          : runOnPrimary(provider, eval, writeOf);
     } catch (JedisException e) {
       throw new StoreDownException(e);
     }
   }
 
   private Object runOnPrimary(
-      ConnectionProvider provider,
-      CommandObject<Object> script,
-      Predicate<Object> needsDurability) {
+      ConnectionProvider provider, CommandObject<Object> script, Function<Object, Write> writeOf) {
     for (int attempt = 1; ; attempt++) {
       try (Connection connection = provider.getConnection()) {
-        return runDurably(connection, script, needsDurability);
+        return runDurably(connection, script, writeOf);
       } catch (JedisConnectionException | JedisDataException e) {
         if (e instanceof JedisDataException && !e.getMessage().contains("READONLY")) {
           throw e;
@@ -114,11 +112,11 @@ final class Redis implements AutoCloseable {
     private static final int ATTEMPTS = 5;
     private static final long BACKOFF_MS = 50;
 
-    private final Predicate<Object> needsDurability;
+    private final Function<Object, Write> writeOf;
 
-    ClusterExecutor(ClusterConnectionProvider cluster, Predicate<Object> needsDurability) {
+    ClusterExecutor(ClusterConnectionProvider cluster, Function<Object, Write> writeOf) {
       super(cluster, ATTEMPTS, TIMEOUT, StaticCommandFlagsRegistry.registry());
-      this.needsDurability = needsDurability;
+      this.writeOf = writeOf;
     }
 
     Object run(CommandObject<Object> script) {
@@ -136,70 +134,38 @@ final class Redis implements AutoCloseable {
 
     @Override
     protected <T> T execute(Connection connection, CommandObject<T> script) {
-      return runDurably(connection, script, needsDurability);
+      return runDurably(connection, script, writeOf);
     }
   }
 
-  /** Waits on the script's connection, as WAIT and WAITAOF cover only that connection's writes. */
   private <T> T runDurably(
-      Connection connection, CommandObject<T> script, Predicate<Object> needsDurability) {
+      Connection connection, CommandObject<T> script, Function<Object, Write> writeOf) {
     T result = connection.executeCommand(script);
-    if (!needsDurability.test(result)) {
-      return result;
-    }
-    int replicas = settings.replicas();
-    if (replicas > 0) {
-      CommandArguments wait =
-          new CommandArguments(Protocol.Command.WAIT).add(replicas).add(REPLICA_WAIT.toMillis());
-      long acknowledgements = (Long) connection.executeCommand(wait);
-      if (acknowledgements < replicas) {
-        throw new StoreDownException(
-            acknowledgements + " of " + replicas + " replicas of Redis confirmed a change");
-      }
-    }
-    if (servers
-        .computeIfAbsent(connection.getHostAndPort(), any -> RedisServer.inspect(connection))
-        .needsWaitForDisk()) {
-      awaitDisk(connection);
-    }
+    durability.confirm(connection, writeOf.apply(result));
     return result;
   }
 
-  private static void awaitDisk(Connection connection) {
-    CommandArguments wait =
-        new CommandArguments(Protocol.Command.WAITAOF).add(1).add(0).add(REPLICA_WAIT.toMillis());
-    for (int i = 0; i < MAX_FSYNC_WAITS; i++) {
-      if (BuilderFactory.LONG_LIST.build(connection.executeCommand(wait)).get(0) == 1) {
-        return;
-      }
-    }
-    throw new StoreDownException(
-        "Redis did not write a change to its disk in time: set appendfsync always");
-  }
-
-  /** Checks each primary and returns the worst fault: a failure outranks a risk of data loss. */
-  Optional<StoreFault> fault() {
-    List<StoreFault> faults = new ArrayList<>();
+  /** Checks every primary, and returns the reason, if any, why one of them gets no new keys. */
+  Optional<String> fault() {
     try {
       if (connections() instanceof ClusterConnectionProvider cluster) {
         cluster.renewSlotCache();
       }
-      for (Object pool : connections().getPrimaryNodesConnectionMap().values()) {
-        inspect((Pool<?>) pool).fault(settings.replicas()).ifPresent(faults::add);
-      }
-      return faults.stream().max(Comparator.comparing(StoreFault::isFailure));
+      // The primaries come in no fixed order, and an unchanged fault must not be logged again.
+      return connections().getPrimaryNodesConnectionMap().values().stream()
+          .flatMap(pool -> fault((Pool<?>) pool).stream())
+          .min(Comparator.naturalOrder());
     } catch (JedisException | StoreDownException e) {
-      return Optional.of(StoreFault.failure(settings + " fails: " + e.getMessage()));
+      return Optional.of(settings + " fails: " + e.getMessage());
     }
   }
 
-  private RedisServer inspect(Pool<?> pool) {
+  private Optional<String> fault(Pool<?> pool) {
     boolean isPrimary = false;
     try (Connection connection = (Connection) pool.getResource()) {
       RedisServer server = RedisServer.inspect(connection);
-      servers.put(connection.getHostAndPort(), server);
       isPrimary = !server.isReplica();
-      return server;
+      return durability.fault(connection.getHostAndPort(), server);
     } finally {
       if (!isPrimary) {
         pool.clear();
@@ -230,12 +196,6 @@ final class Redis implements AutoCloseable {
   }
 
   private ConnectionProvider connect() {
-    JedisClientConfig client =
-        clientConfig()
-            .user(settings.user())
-            .password(settings.password())
-            .database(settings.database())
-            .build();
     ConnectionPoolConfig pool = new ConnectionPoolConfig();
     pool.setMaxTotal(POOL_SIZE);
     pool.setMaxIdle(POOL_SIZE);
@@ -255,11 +215,11 @@ final class Redis implements AutoCloseable {
   }
 
   private DefaultJedisClientConfig.Builder clientConfig() {
-    DefaultJedisClientConfig.Builder client =
+    DefaultJedisClientConfig.Builder config =
         DefaultJedisClientConfig.builder().resp2().timeoutMillis((int) TIMEOUT.toMillis());
     return settings.tls()
-        ? client.sslOptions(SslOptions.builder().sslVerifyMode(SslVerifyMode.FULL).build())
-        : client;
+        ? config.sslOptions(SslOptions.builder().sslVerifyMode(SslVerifyMode.FULL).build())
+        : config;
   }
 
   @Override

@@ -1,85 +1,150 @@
 package org.justonce.gateway;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import redis.clients.jedis.BuilderFactory;
-import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Connection;
+import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
- * The status and persistence configuration that one Redis server reports.
+ * What one Redis server reports about itself, and whether it could forget a key.
  *
  * @param info the fields of INFO
- * @param fsync the {@code appendfsync} setting; empty if CONFIG is not permitted
+ * @param fsync the settings with {@code appendfsync} in their name; empty if CONFIG is not
+ *     permitted
  */
-record RedisServer(Map<String, String> info, String fsync) {
+record RedisServer(Map<String, String> info, Map<String, String> fsync) {
 
+  private static final Pattern ONLINE_REPLICA =
+      Pattern.compile("ip=([^,]+),port=([0-9]{1,5}),state=online.*");
+  private static final Pattern WITHOUT_WAITAOF = Pattern.compile("([0-6]|7\\.[01])\\..*");
+
+  private static final String NOT_PERSISTENT =
+      " could forget keys in a crash: in its redis.conf, set appendonly yes and appendfsync always."
+          + " If its provider keeps the data in another way, set"
+          + " justonce.gateway.redis.check-persistence to false";
+
+  /** Asks the server in one round trip. */
   static RedisServer inspect(Connection connection) {
+    connection.sendCommand(Protocol.Command.INFO);
+    connection.sendCommand(Protocol.Command.CONFIG, "GET", "*appendfsync*");
+    List<Object> replies = connection.getMany(2);
+    if (replies.getFirst() instanceof JedisDataException rejection) {
+      throw rejection;
+    }
     Map<String, String> info = new HashMap<>();
     BuilderFactory.STRING
-        .build(connection.executeCommand(Protocol.Command.INFO))
+        .build(replies.getFirst())
         .lines()
         .map(line -> line.split(":", 2))
         .filter(field -> field.length == 2)
         .forEach(field -> info.put(field[0], field[1]));
-    try {
-      CommandArguments query =
-          new CommandArguments(Protocol.Command.CONFIG).add("GET").add("appendfsync");
-      Map<String, String> config =
-          BuilderFactory.STRING_MAP.build(connection.executeCommand(query));
-      return new RedisServer(info, config.getOrDefault("appendfsync", ""));
-    } catch (JedisDataException e) {
-      return new RedisServer(info, "");
-    }
+    return new RedisServer(
+        info,
+        replies.getLast() instanceof JedisDataException
+            ? Map.of()
+            : BuilderFactory.STRING_MAP.build(replies.getLast()));
   }
 
   boolean isReplica() {
     return "slave".equals(info.get("role"));
   }
 
-  /** Whether writes need WAITAOF to be on disk, and the server supports it (Redis 7.2 or later). */
+  /** The replicas that have caught up, and can confirm a write. */
+  Set<HostAndPort> onlineReplicas() {
+    return info.values().stream()
+        .map(ONLINE_REPLICA::matcher)
+        .filter(Matcher::matches)
+        .map(replica -> new HostAndPort(replica.group(1), Integer.parseInt(replica.group(2))))
+        .collect(Collectors.toUnmodifiableSet());
+  }
+
+  /** A value that changes whenever a replica connects, as it does after its restart. */
+  String replicationVersion() {
+    return Stream.of("run_id", "sync_full", "sync_partial_ok").map(info::get).toList()
+        + onlineReplicas().stream().map(HostAndPort::toString).sorted().toList().toString();
+  }
+
+  /**
+   * Whether a write needs WAITAOF to be on disk, and the server supports it (Redis 7.2 or later).
+   * With {@code appendfsync no}, WAITAOF does not confirm a write, so it needs no CONFIG.
+   */
   boolean needsWaitForDisk() {
     return hasAof()
-        && (fsync.isEmpty() || fsync.equals("everysec"))
-        && !info.getOrDefault("redis_version", "0.").matches("([0-6]|7\\.[01])\\..*");
+        && !syncsEachWrite()
+        && !"no".equals(fsync.get("appendfsync"))
+        && !WITHOUT_WAITAOF.matcher(info.getOrDefault("redis_version", "0.")).matches();
   }
 
   private boolean hasAof() {
     return "1".equals(info.get("aof_enabled"));
   }
 
-  /** Returns the reason, if any, why the server cannot accept new keys or could lose keys. */
-  Optional<StoreFault> fault(int minReplicas) {
-    return reasonUnusable(minReplicas).map(StoreFault::failure).or(this::dataLossRisk);
+  private boolean syncsEachWrite() {
+    return hasAof()
+        && "always".equals(fsync.get("appendfsync"))
+        && !"yes".equals(fsync.get("no-appendfsync-on-rewrite"));
   }
 
-  private Optional<String> reasonUnusable(int minReplicas) {
-    long maxMemory = Long.parseLong(info.getOrDefault("maxmemory", "0"));
+  /** Returns the reason, if any, why the server must not get a new key. */
+  Optional<String> faultAsPrimary(RedisSettings settings) {
     if (isReplica()) {
       return Optional.of("Redis is a read-only replica");
     }
-    if (maxMemory > 0 && !"noeviction".equals(info.get("maxmemory_policy"))) {
-      return Optional.of("Redis could forget keys: set its maxmemory-policy to noeviction");
-    }
-    if (maxMemory > 0 && Long.parseLong(info.getOrDefault("used_memory", "0")) > maxMemory) {
+    if (maxMemory() > 0 && !evicts() && number("used_memory", 0) > maxMemory()) {
       return Optional.of("Redis is full");
     }
-    return Integer.parseInt(info.getOrDefault("connected_slaves", String.valueOf(minReplicas)))
-            < minReplicas
-        ? Optional.of("Redis has fewer replicas than justonce.gateway.redis.replicas")
-        : Optional.empty();
+    if (number("connected_slaves", settings.replicas()) < settings.replicas()) {
+      return Optional.of(
+          "Redis could forget keys in a failover: it has fewer replicas than"
+              + " justonce.gateway.redis.replicas, which is "
+              + settings.replicas());
+    }
+    return dataLossRisk("Redis", settings);
   }
 
-  private Optional<StoreFault> dataLossRisk() {
-    return hasAof() && (fsync.isEmpty() || fsync.equals("always") || needsWaitForDisk())
-        ? Optional.empty()
-        : Optional.of(
-            new StoreFault(
-                "Redis can forget keys in a crash, and their requests run again: set appendonly yes and appendfsync always."
-                    + " If its provider keeps the data in another way, set justonce.gateway.redis.check-persistence to false",
-                false));
+  /**
+   * Returns the reason, if any, why the server could forget a key that it has confirmed.
+   *
+   * @param name the subject of the reason
+   */
+  Optional<String> dataLossRisk(String name, RedisSettings settings) {
+    if (evicts()) {
+      return Optional.of(name + " could forget keys: set its maxmemory-policy to noeviction");
+    }
+    if (!settings.checksPersistence() || syncsEachWrite() || needsWaitForDisk()) {
+      return Optional.empty();
+    }
+    if (hasAof() && fsync.isEmpty()) {
+      return Optional.of(
+          name
+              + " does not show its appendfsync: permit CONFIG GET, or use Redis 7.2 or later. If"
+              + " its provider keeps the data, set justonce.gateway.redis.check-persistence to false");
+    }
+    return Optional.of(
+        hasAof() && "always".equals(fsync.get("appendfsync"))
+            ? name + " could forget keys in a crash: set no-appendfsync-on-rewrite no"
+            : name + NOT_PERSISTENT);
+  }
+
+  private boolean evicts() {
+    return maxMemory() > 0 && !"noeviction".equals(info.get("maxmemory_policy"));
+  }
+
+  private long maxMemory() {
+    return number("maxmemory", 0);
+  }
+
+  private long number(String field, long ifAbsent) {
+    return info.containsKey(field) ? Long.parseLong(info.get(field)) : ifAbsent;
   }
 }

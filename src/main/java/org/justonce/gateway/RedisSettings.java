@@ -20,7 +20,8 @@ import redis.clients.jedis.HostAndPort;
  * @param user null for Redis' default user
  * @param password null for none
  * @param sentinelPassword null for none
- * @param replicas the number of replicas that must acknowledge a write
+ * @param replicas the least number of replicas that must confirm a write
+ * @param checksPersistence false if the operator states that Redis' provider keeps the data
  */
 record RedisSettings(
     Topology topology,
@@ -31,7 +32,8 @@ record RedisSettings(
     String user,
     String password,
     String sentinelPassword,
-    int replicas) {
+    int replicas,
+    boolean checksPersistence) {
 
   enum Topology {
     SINGLE,
@@ -55,8 +57,16 @@ record RedisSettings(
   private static final Pattern NODE =
       Pattern.compile("(?:([\\w.-]+)|\\[([0-9A-Fa-f:.]+)])(?::([0-9]{1,5}))?");
 
-  /** Parses a URL in one of the {@link #URL_FORMATS}, or throws IllegalArgumentException. */
-  static RedisSettings of(String text, Optional<String> sentinelPassword, int replicas) {
+  /**
+   * Parses a URL in one of the {@link #URL_FORMATS}, or throws IllegalArgumentException.
+   *
+   * @param replicas empty for the default: 1 with sentinels or a cluster, else 0
+   */
+  static RedisSettings of(
+      String text,
+      Optional<String> sentinelPassword,
+      Optional<Integer> replicas,
+      boolean checksPersistence) {
     Matcher url = requireMatch(URL, text);
     Topology topology =
         url.group("kind") == null
@@ -81,7 +91,8 @@ record RedisSettings(
         decoded(url.group("user")),
         decoded(url.group("password")),
         sentinelPassword.orElse(null),
-        replicas);
+        replicas.orElse(topology == Topology.SINGLE ? 0 : 1),
+        checksPersistence);
   }
 
   private static HostAndPort node(String text, int defaultPort) {

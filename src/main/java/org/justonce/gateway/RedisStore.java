@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
+import org.justonce.gateway.RedisDurability.Write;
 import org.justonce.idempotency.DownstreamKey;
 import org.justonce.idempotency.Fingerprint;
 import org.justonce.idempotency.IdempotencyStore.ClaimResult;
@@ -63,10 +63,6 @@ final class RedisStore implements GatewayStore {
             if ARGV[5] == 'false' then return {'abandoned'} end
           elseif ARGV[6] == 'true' and call('EXISTS', KEYS[3]) == 1 then
             return {'expired'}
-          end
-          local memory = call('INFO', 'memory')
-          if not (memory:find('\\nmaxmemory:0\\r', 1, true) or memory:find(':noeviction', 1, true)) then
-            return redis.error_reply('ERR Redis could forget keys: set its maxmemory-policy to noeviction')
           end
           if not call('SET', KEYS[2], ARGV[1], 'NX', 'PX', ARGV[3]) then return {'running', content} end
           call('HSET', KEYS[1], 'content', content, 'owner', ARGV[1])
@@ -126,8 +122,22 @@ final class RedisStore implements GatewayStore {
     this.tombstoneLifetime = tombstoneLifetime;
   }
 
+  /** Takes back a claim that Redis could forget, so that its retry does not seem to have run. */
   @Override
   public ClaimResult claim(KeyClaim claim) {
+    try {
+      return claimDurably(claim);
+    } catch (UnconfirmedWriteException e) {
+      if (claim.takesOver()) {
+        renew(claim.ending());
+      } else {
+        release(claim);
+      }
+      throw e;
+    }
+  }
+
+  private ClaimResult claimDurably(KeyClaim claim) {
     List<?> result =
         run(
             CLAIM,
@@ -152,8 +162,9 @@ final class RedisStore implements GatewayStore {
   }
 
   /** A record must last as long as its lease, even if the retention is shorter. */
-  private static long pendingRecordTtlMs(KeyClaim claim) {
-    return Math.max(claim.retention().toMillis(), claim.lease().toMillis());
+  private long pendingRecordTtlMs(KeyClaim claim) {
+    Duration retention = claim.retention().plus(tombstoneLifetime.orElse(Duration.ZERO));
+    return Math.max(retention.toMillis(), claim.lease().toMillis());
   }
 
   @Override
@@ -232,7 +243,15 @@ final class RedisStore implements GatewayStore {
             script,
             Stream.of("record", "lease", "tombstone").map(part -> bytes(name + part)).toList(),
             Stream.of(arguments).map(RedisStore::bytes).toList(),
-            result -> Set.of("claimed", "stored").contains(text((List<?>) result, 0)));
+            RedisStore::writeOf);
+  }
+
+  private static Write writeOf(Object result) {
+    return switch (text((List<?>) result, 0)) {
+      case "claimed" -> Write.CLAIM;
+      case "stored" -> Write.RESPONSE;
+      default -> Write.NONE;
+    };
   }
 
   private static byte[] script(String text) {
@@ -248,7 +267,7 @@ final class RedisStore implements GatewayStore {
   }
 
   @Override
-  public Optional<StoreFault> fault() {
+  public Optional<String> fault() {
     return redis.fault();
   }
 

@@ -15,7 +15,7 @@ import java.util.Set;
  * @param authHeader the response header in which {@code authUrl} names the caller
  * @param secret authenticates the gateway to the service
  * @param timeout the time from connecting to the end of the response, or to the headers of a stream
- * @param delivery {@code at-most-once} or {@code at-least-once}; empty means at least once
+ * @param atMostOnce whether a request that the service may have received is never sent again
  * @param keyRequired whether a request that changes something must have an idempotency key
  * @param maxConcurrent the limit on one node's concurrent requests to the service
  * @param harmlessStatuses the HTTP statuses that mean that the request had no effect
@@ -31,7 +31,7 @@ record Route(
     String authHeader,
     Optional<String> secret,
     Duration timeout,
-    Optional<String> delivery,
+    boolean atMostOnce,
     boolean keyRequired,
     int maxConcurrent,
     Set<Integer> harmlessStatuses,
@@ -39,11 +39,6 @@ record Route(
     List<String> openPaths,
     boolean replaysCookies,
     long maxRequestBytes) {
-
-  /** Whether a request that the service may have received is never sent again. */
-  boolean atMostOnce() {
-    return delivery.filter("at-most-once"::equals).isPresent();
-  }
 
   /** Whether the request needs no login. The path is undecoded and relative to the route. */
   boolean isOpenPath(String method, String path) {

@@ -1,7 +1,7 @@
 package org.justonce.gateway;
 
 /** Thrown when the gateway's store does not confirm an operation, which may still have happened. */
-final class StoreDownException extends RuntimeException {
+sealed class StoreDownException extends RuntimeException permits UnconfirmedWriteException {
 
   private static final long serialVersionUID = 1L;
 

@@ -192,7 +192,7 @@ public enum Setting {
 
   // the gateway, a reverse proxy that makes other HTTP services idempotent
   ROUTE_URL(ofRoute(".url"), null, URL),
-  ROUTE_DELIVERY(ofRoute(".delivery"), "at-least-once", oneOf("at-least-once", "at-most-once")),
+  ROUTE_DELIVERY(ofRoute(".delivery"), "at-most-once", oneOf("at-least-once", "at-most-once")),
   ROUTE_AUTH_URL(ofRoute(".auth-url"), null, URL),
   ROUTE_AUTH_HEADER(ofRoute(".auth-header"), "Justonce-Client", HEADER_NAME),
   ROUTE_SECRET(ofRoute(".secret"), null, TOKEN),
@@ -215,7 +215,7 @@ public enum Setting {
       null,
       matching("rediss?(-sentinel|-cluster)?://\\S+", "a URL such as redis://127.0.0.1:6379")
           .secret()),
-  REDIS_REPLICAS("justonce.gateway.redis.replicas", "0", atLeast(0)),
+  REDIS_REPLICAS("justonce.gateway.redis.replicas", null, atLeast(0)),
   REDIS_CHECK_PERSISTENCE("justonce.gateway.redis.check-persistence", "true", BOOLEAN),
   REDIS_SENTINEL_PASSWORD("justonce.gateway.redis.sentinel-password", null, TEXT),
 

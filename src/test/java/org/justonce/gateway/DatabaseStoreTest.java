@@ -1,6 +1,7 @@
 package org.justonce.gateway;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,6 +38,7 @@ class DatabaseStoreTest extends GatewayStoreContract {
                   return result;
                 });
           }
-        });
+        },
+        Optional.of(tombstoneLifetime));
   }
 }

@@ -48,7 +48,7 @@ class GatewaySettingsTest {
                 "Justonce-Client",
                 Optional.empty(),
                 Duration.ofSeconds(30),
-                Optional.empty(),
+                true,
                 false,
                 32,
                 Set.of(401, 403, 425, 429),
@@ -64,12 +64,12 @@ class GatewaySettingsTest {
             read(
                     "JUSTONCE_GATEWAY_ROUTES_MY_SHOP_URL", "http://shop",
                     "JUSTONCE_GATEWAY_ROUTES_MY_SHOP_AUTH_URL", "http://shop/me/",
-                    "JUSTONCE_GATEWAY_ROUTES_MY_SHOP_DELIVERY", "at-most-once")
+                    "JUSTONCE_GATEWAY_ROUTES_MY_SHOP_DELIVERY", "at-least-once")
                 .routes())
         .singleElement()
         .returns("my-shop", Route::name)
         .returns(Optional.of(URI.create("http://shop/me/")), Route::authUrl)
-        .returns(true, Route::atMostOnce);
+        .returns(false, Route::atMostOnce);
   }
 
   @Test
@@ -131,7 +131,8 @@ class GatewaySettingsTest {
                 "me",
                 "a@b+c",
                 null,
-                0));
+                1,
+                true));
     assertThat(redis("redis://cache"))
         .isEqualTo(
             new RedisSettings(
@@ -143,7 +144,22 @@ class GatewaySettingsTest {
                 null,
                 null,
                 null,
-                0));
+                0,
+                true));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"redis-sentinel://a/keys", "redis-cluster://a", "rediss-cluster://a,b"})
+  void oneReplicaConfirmsByDefaultWhereRedisFailsOver(String url) {
+    assertThat(redis(url).replicas()).isOne();
+    assertThat(
+            read(
+                    "justonce.gateway.store", "redis",
+                    "justonce.gateway.redis.url", url,
+                    "justonce.gateway.redis.replicas", "0")
+                .redis())
+        .map(RedisSettings::replicas)
+        .contains(0);
   }
 
   @ParameterizedTest

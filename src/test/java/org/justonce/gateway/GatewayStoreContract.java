@@ -192,6 +192,23 @@ abstract class GatewayStoreContract {
     }
   }
 
+  /** A killed node's claim ends by its lease, and that of a failed service is ended at once. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aKeyWithoutAResponseStaysBoundAsLongAsATombstoneWould(boolean endsItsLease) {
+    RecordId unanswered = new RecordId("globex", key.key());
+    KeyClaim owner = claim(unanswered, REQUEST, ONE_SECOND, ONE_SECOND).takingNothingOver();
+    assertThat(store().claim(owner)).isEqualTo(CLAIMED);
+    if (endsItsLease) {
+      endLease(owner);
+    }
+
+    completeAndAwaitExpiry();
+
+    assertThat(store().claim(claim(unanswered, REQUEST).takingNothingOver()))
+        .isEqualTo(new ClaimResult.Abandoned());
+  }
+
   @Test
   void aKeyCanBeUsedAgainAfterItsTombstoneExpires() {
     store = open(ONE_SECOND);

@@ -29,6 +29,7 @@ class RedisClusterStoreIT extends GatewayStoreContract {
   GatewayStore open(Duration tombstoneLifetime) {
     String url = nodes.get(1).url("redis-cluster");
     return new RedisStore(
-        RedisSettings.of(url, Optional.empty(), 0), Optional.of(tombstoneLifetime));
+        RedisSettings.of(url, Optional.empty(), Optional.of(0), true),
+        Optional.of(tombstoneLifetime));
   }
 }

@@ -268,7 +268,8 @@ class RedisFailuresIT {
     store =
         closeLater(
             new RedisStore(
-                RedisSettings.of(url, Optional.of(RedisProcess.PASSWORD), replicas),
+                RedisSettings.of(
+                    url, Optional.of(RedisProcess.PASSWORD), Optional.of(replicas), true),
                 Optional.empty()));
     heldKeys = new HeldKeys(store);
   }

@@ -9,7 +9,6 @@ import static org.justonce.gateway.GatewayStoreContract.RUNNING;
 import static org.justonce.gateway.GatewayStoreContract.claim;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
@@ -32,20 +31,13 @@ class RedisOperationsIT {
   private final RecordId key = new RecordId("acme", "key");
 
   private static RedisStore open(String url) {
-    return new RedisStore(RedisSettings.of(url, Optional.empty(), 0), Optional.empty());
+    return open(url, 0, true);
   }
 
-  @ParameterizedTest
-  @CsvSource({"appendonly, yes", "appendfsync, always"})
-  void aRedisWithoutPersistenceWorksAndIsReported(String setting, String safeValue) {
-    try (RedisProcess redis = RedisProcess.start(setting + " no");
-        RedisStore store = open(redis.url("redis"))) {
-      assertThat(store.claim(claim(key, REQUEST))).isEqualTo(CLAIMED);
-      assertThat(store.fault().orElseThrow().cause()).contains("can forget keys");
-
-      redis.execute(jedis -> jedis.configSet(setting, safeValue));
-      assertThat(store.fault()).isEmpty();
-    }
+  private static RedisStore open(String url, int replicas, boolean checksPersistence) {
+    return new RedisStore(
+        RedisSettings.of(url, Optional.empty(), Optional.of(replicas), checksPersistence),
+        Optional.empty());
   }
 
   @ParameterizedTest
@@ -55,20 +47,18 @@ class RedisOperationsIT {
         "user default on >" + RedisProcess.PASSWORD + " ~* +@all -config"
       })
   void disablingThePersistenceCheckStillReportsFailures(String configCommandBan) {
-    StoreHealth strict = healthWith(Map.of());
-    StoreHealth lenient = healthWith(Map.of("justonce.gateway.redis.check-persistence", "false"));
     try (RedisProcess redis = RedisProcess.start("appendonly no", configCommandBan);
-        RedisStore store = open(redis.url("redis"))) {
-      assertThat(store.claim(claim(key, REQUEST))).isEqualTo(CLAIMED);
-      assertThat(checkHealth(strict, store)).isEqualTo("degraded");
-      assertThat(checkHealth(lenient, store)).isEmpty();
+        RedisStore strict = open(redis.url("redis"));
+        RedisStore lenient = open(redis.url("redis"), 0, false)) {
+      assertThat(lenient.claim(claim(key, REQUEST))).isEqualTo(CLAIMED);
+      assertThat(isFailing(strict)).isTrue();
+      assertThat(isFailing(lenient)).isFalse();
 
       redis.kill();
-      assertThat(checkHealth(strict, store)).isEqualTo("degraded, failing");
-      assertThat(checkHealth(lenient, store)).isEqualTo("degraded, failing");
+      assertThat(isFailing(lenient)).isTrue();
 
       redis.restart();
-      assertThat(checkHealth(lenient, store)).isEmpty();
+      assertThat(isFailing(lenient)).isFalse();
     }
   }
 
@@ -78,39 +68,17 @@ class RedisOperationsIT {
     try (RedisProcess redis =
             RedisProcess.start(
                 "appendonly no", "maxmemory " + memory, "maxmemory-policy " + policy);
-        RedisStore store =
-            new RedisStore(
-                RedisSettings.of(redis.url("redis"), Optional.empty(), replicas),
-                Optional.empty())) {
+        RedisStore store = open(redis.url("redis"), replicas, false)) {
       assertThatThrownBy(() -> store.claim(claim(key, REQUEST)))
           .isInstanceOf(StoreDownException.class);
-      assertThat(checkHealth(new StoreHealth(false), store)).isEqualTo("degraded, failing");
+      assertThat(isFailing(store)).isTrue();
     }
   }
 
-  private static StoreHealth healthWith(Map<String, String> settings) {
-    return new StoreHealth(
-        GatewaySettings.read(settings.keySet(), name -> Optional.ofNullable(settings.get(name)))
-            .checksPersistence());
-  }
-
-  private static String checkHealth(StoreHealth health, RedisStore store) {
+  private static boolean isFailing(RedisStore store) {
+    StoreHealth health = new StoreHealth();
     health.check(store);
-    return (health.isDegraded() ? "degraded" : "") + (health.isFailing() ? ", failing" : "");
-  }
-
-  @Test
-  void withFsyncEverySecondTheStoreWaitsForTheFsyncOrReportsAFault() {
-    try (RedisProcess redis = RedisProcess.start("appendfsync everysec");
-        RedisStore store = open(redis.url("redis"))) {
-      boolean hasWaitAof = redis.execute(Jedis::commandList).contains("waitaof");
-
-      assertThat(store.claim(claim(key, REQUEST))).isEqualTo(CLAIMED);
-
-      assertThat(redis.execute(jedis -> jedis.info("commandstats")).contains("waitaof"))
-          .isEqualTo(hasWaitAof);
-      assertThat(store.fault().isEmpty()).isEqualTo(hasWaitAof);
-    }
+    return health.isFailing();
   }
 
   @ParameterizedTest

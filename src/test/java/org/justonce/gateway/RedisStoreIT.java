@@ -42,7 +42,8 @@ class RedisStoreIT extends GatewayStoreContract {
   GatewayStore open(Duration tombstoneLifetime) {
     String url = redis.url("redis") + "/3";
     return new RedisStore(
-        RedisSettings.of(url, Optional.empty(), 0), Optional.of(tombstoneLifetime));
+        RedisSettings.of(url, Optional.empty(), Optional.of(0), true),
+        Optional.of(tombstoneLifetime));
   }
 
   /** The second preview stored the field "fingerprint", and later releases "content". */

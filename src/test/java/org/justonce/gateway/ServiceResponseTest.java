@@ -38,8 +38,13 @@ class ServiceResponseTest {
   private Socket connection;
 
   ServiceResponseTest() throws IOException {
+    // Only an at-least-once route reuses its connections.
     Map<String, String> settings =
-        Map.of("justonce.gateway.routes.shop.url", "http://127.0.0.1:" + service.getLocalPort());
+        Map.of(
+            "justonce.gateway.routes.shop.url",
+            "http://127.0.0.1:" + service.getLocalPort(),
+            "justonce.gateway.routes.shop.delivery",
+            "at-least-once");
     route =
         GatewaySettings.read(settings.keySet(), name -> Optional.ofNullable(settings.get(name)))
             .routes()

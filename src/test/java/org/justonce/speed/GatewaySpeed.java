@@ -49,7 +49,7 @@ class GatewaySpeed {
           Map.of(
               routes + "shop.url", upstream.uri().toString(),
               routes + "once.url", upstream.uri().toString(),
-              routes + "once.delivery", "at-most-once");
+              routes + "shop.delivery", "at-least-once");
       Map<String, String> withRedis = new HashMap<>(route);
       withRedis.put("justonce.gateway.store", "redis");
       withRedis.put("justonce.gateway.redis.url", redis.url("redis"));

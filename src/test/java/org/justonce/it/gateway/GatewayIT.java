@@ -26,8 +26,8 @@ import org.justonce.it.rig.TestBed;
 
 /**
  * Tests the gateway with a stub booking service that ignores idempotency keys and responds as the
- * header {@code X-Do} says. Routes: "shop" has the defaults, "once" delivers at most once, "hasty"
- * times out quickly, "narrow" admits one request at a time, and "gone" is unreachable.
+ * header {@code X-Do} says. Routes: "shop" has the defaults, "again" delivers at least once,
+ * "hasty" times out quickly, "narrow" admits one request at a time, and "gone" is unreachable.
  */
 @Tag("landing")
 class GatewayIT {
@@ -162,15 +162,15 @@ class GatewayIT {
     "502, false"
   })
   void everyStatusIsRelayedButOnlyAFinalOneIsStored(int status, boolean isStored) {
-    Answer first = keyedBooking("shop").header("X-Do", "status " + status).send();
+    Answer first = keyedBooking("again").header("X-Do", "status " + status).send();
     assertThat(first.status()).isEqualTo(status);
     assertThat(first.body()).hasSize(status == 204 ? 0 : 4);
-    assertThat(keyedBooking("shop").send().status()).isEqualTo(isStored ? status : 201);
+    assertThat(keyedBooking("again").send().status()).isEqualTo(isStored ? status : 201);
     assertThat(service.requests(id)).hasSize(isStored ? 1 : 2);
   }
 
   @ParameterizedTest
-  @CsvSource({"shop, drop, 502 service-failed", "hasty, wait, 504 service-timeout"})
+  @CsvSource({"again, drop, 502 service-failed", "hasty-again, wait, 504 service-timeout"})
   void afterALostResponseOnlyARetryIsForwardedWithTheSameKey(
       String route, String fault, String problem) {
     Answer first = keyedBooking(route).header("X-Do", fault + " " + id).send();
@@ -185,8 +185,8 @@ class GatewayIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"once, drop", "hasty-once, wait", "once, status 504"})
-  void anAtMostOnceRouteReportsAnUnknownEffect(String route, String fault) {
+  @CsvSource({"shop, drop", "hasty, wait", "shop, status 502", "shop, status 504"})
+  void byDefaultARouteReportsAnUnknownEffect(String route, String fault) {
     Answer first =
         keyedBooking(route).header("X-Do", fault.equals("wait") ? "wait " + id : fault).send();
     assertThat(first.summary()).isEqualTo(EFFECT_UNKNOWN);
@@ -200,12 +200,12 @@ class GatewayIT {
   @ParameterizedTest
   @ValueSource(ints = {400, 404, 409, 422, 429, 500})
   void aRejectedRetryLeavesTheKeyBoundToItsRequest(int status) {
-    keyedBooking("shop").header("X-Do", "drop").send();
+    keyedBooking("again").header("X-Do", "drop").send();
     await()
         .until(
-            () -> keyedBooking("shop").header("X-Do", "status " + status).send().code().isEmpty());
-    assertThat(booking("shop", "other").key(id).send().summary()).isEqualTo(KEY_REUSED);
-    await().until(() -> keyedBooking("shop").send().status() == 201);
+            () -> keyedBooking("again").header("X-Do", "status " + status).send().code().isEmpty());
+    assertThat(booking("again", "other").key(id).send().summary()).isEqualTo(KEY_REUSED);
+    await().until(() -> keyedBooking("again").send().status() == 201);
     assertThat(service.requests(id)).hasSize(3);
   }
 

@@ -145,9 +145,8 @@ class GatewayKillsIT {
                 suffix ->
                     ServerSetup.postgres(name + suffix, TestArchive.product(), database)
                         .with(routes + "bookings.url", bookingsUrl.toString())
-                        .with(routes + "bookings.delivery", "at-most-once")
                         .with(routes + "once.url", stub.url("/api"))
-                        .with(routes + "once.delivery", "at-most-once")
+                        .with(routes + "again.delivery", "at-least-once")
                         .with(routes + "again.url", stub.url("/api"))
                         .with("justonce.idempotency.lease", "PT5S"))
             .map(setup -> closeLater(bed.launch(configureStore.apply(setup))))

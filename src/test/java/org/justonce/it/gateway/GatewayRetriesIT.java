@@ -22,7 +22,7 @@ import org.justonce.it.rig.TestBed;
 
 /**
  * Tests retries through the gateway, a proxy that adds idempotency. The header X-Do tells the stub
- * service how to respond. The routes "once" and "tuned" deliver at most once.
+ * service how to respond. Only the route "again" delivers at least once.
  */
 @Tag("landing")
 class GatewayRetriesIT {
@@ -45,7 +45,7 @@ class GatewayRetriesIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"once, 500", "once, 503", "once, 524", "once, 408", "tuned, 500", "tuned, 429"})
+  @CsvSource({"shop, 500", "shop, 503", "shop, 524", "shop, 408", "tuned, 500", "tuned, 429"})
   void atMostOnceNeverRunsAgainAfterAnError(String route, int status) {
     Answer first = sendWithUpstreamStatus(route, status);
 
@@ -56,7 +56,7 @@ class GatewayRetriesIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"once, 401", "once, 429", "tuned, 503"})
+  @CsvSource({"shop, 401", "shop, 429", "tuned, 503"})
   void aStatusThatRulesOutAnEffectFreesTheKey(String route, int status) {
     assertThat(sendWithUpstreamStatus(route, status).header("Justonce-Effect")).isEmpty();
     assertThat(postWithKey(route, "[]").send().status()).isEqualTo(201);
@@ -65,14 +65,14 @@ class GatewayRetriesIT {
   @ParameterizedTest
   @CsvSource({"504, 409", "500, 422", "503, 404"})
   void aRejectionAfterAnErrorIsNotStoredAndTheOutcomeStaysUnknown(int error, int rejection) {
-    sendWithUpstreamStatus("shop", error);
+    sendWithUpstreamStatus("again", error);
 
     Outcome outcome =
         JustonceClient.builder()
             .deadline(Duration.ofSeconds(2))
             .build()
             .send(
-                HttpRequest.newBuilder(app.server().uri("/gateway/shop/" + id))
+                HttpRequest.newBuilder(app.server().uri("/gateway/again/" + id))
                     .header("Authorization", "Bearer " + GatewayFixture.ACME_KEY)
                     .header("Content-Type", "application/json")
                     .header("X-Do", "status " + rejection)
@@ -81,15 +81,15 @@ class GatewayRetriesIT {
                 id);
 
     assertThat(outcome.kind()).isEqualTo(Outcome.Kind.UNKNOWN);
-    postWithKey("shop", "{}").header("Prefer", "wait=30").send().assertStatus(201);
+    postWithKey("again", "{}").header("Prefer", "wait=30").send().assertStatus(201);
   }
 
   @Test
   void reserializedJsonIsTheSameRequestBeforeAndAfterItsResponse() {
-    postWithKey("shop", "{\"a\":1,\"b\":2}").header("X-Do", "drop").send();
+    postWithKey("again", "{\"a\":1,\"b\":2}").header("X-Do", "drop").send();
 
-    assertThat(postWithKey("shop", "{\"b\":2,\"a\":1}").send().status()).isEqualTo(201);
-    assertThat(postWithKey("shop", "{ \"a\":1, \"b\":2 }").send().isReplay()).isTrue();
+    assertThat(postWithKey("again", "{\"b\":2,\"a\":1}").send().status()).isEqualTo(201);
+    assertThat(postWithKey("again", "{ \"a\":1, \"b\":2 }").send().isReplay()).isTrue();
     assertThat(app.acme().post(Api.ORDERS, "{}").key(id).send().summary())
         .isEqualTo("409 idempotency-key-reused");
   }
@@ -135,10 +135,18 @@ class GatewayRetriesIT {
   }
 
   @Test
-  void startupWarnsOfARouteWithoutADeliverySetting() {
+  void theLogNamesTheDeliveryOfEachRoute() {
     assertThat(app.server().log())
-        .contains("Choose justonce.gateway.routes.shop.delivery")
-        .doesNotContain("routes.once.delivery");
+        .containsPattern("/gateway/shop/ to \\S+, with the delivery at-most-once")
+        .containsPattern("/gateway/again/ to \\S+, with the delivery at-least-once");
+  }
+
+  @Test
+  void aKeyThatAnotherRouteHasUsedIsRejectedWithoutShowingItsResponse() {
+    postWithKey("shop", "{}").send().assertStatus(201);
+
+    assertThat(postWithKey("again", "{}").send().summary()).isEqualTo("409 idempotency-key-reused");
+    assertThat(service.requests(id)).hasSize(1);
   }
 
   @Test

@@ -33,8 +33,7 @@ class StreamsOnLibertyIT extends StreamsContract {
                 .toList())
         .with(route + "url", url)
         .with(route + "auth-url", url + "/me")
-        .with(route + "open-paths", "/login")
-        .with(route + "delivery", "at-most-once");
+        .with(route + "open-paths", "/login");
   }
 
   @Test

@@ -11,17 +11,19 @@ public record GatewayFixture(Site site, BackendStub service) {
   public static final int MAX_BYTES = 100_000; // Limits both request and response bodies.
 
   /**
-   * Starts the fixture. The route {@code shop} has the defaults and a secret; {@code once} delivers
-   * at most once and requires keys; {@code hasty} and {@code hasty-once} time out after three
-   * seconds; {@code narrow} admits one request at a time; {@code own} uses the backend's login
-   * check; {@code tuned} has the rarer settings; and {@code gone} points at a closed port.
+   * Starts the fixture. The route {@code shop} has the defaults and a secret; {@code once} requires
+   * keys; {@code again} and {@code hasty-again} deliver at least once; {@code hasty} and {@code
+   * hasty-again} time out after three seconds; {@code narrow} admits one request at a time; {@code
+   * own} uses the backend's login check; {@code tuned} has the rarer settings; and {@code gone}
+   * points at a closed port.
    */
   static GatewayFixture start(TestBed bed) {
     BackendStub service = bed.keep(new BackendStub());
     PostgresDatabase database = bed.postgres().create("gateway");
     String routes = "justonce.gateway.routes.";
     ServerSetup setup = ServerSetup.postgres("gateway", bed.testArchive(), database);
-    for (String route : List.of("shop", "once", "hasty", "hasty-once", "narrow", "own", "tuned")) {
+    for (String route :
+        List.of("shop", "once", "again", "hasty", "hasty-again", "narrow", "own", "tuned")) {
       setup =
           setup
               .with(routes + route + ".url", service.url("/api/"))
@@ -30,19 +32,17 @@ public record GatewayFixture(Site site, BackendStub service) {
     setup =
         setup
             .with(routes + "shop.secret", ROUTE_SECRET)
-            .with(routes + "once.delivery", "at-most-once")
+            .with(routes + "again.delivery", "at-least-once")
             .with(routes + "once.key-required", "true")
-            .with(routes + "hasty-once.delivery", "at-most-once")
+            .with(routes + "hasty-again.delivery", "at-least-once")
             .with(routes + "narrow.max-concurrent", "1")
             .with(routes + "own.auth-url", service.url("/me"))
             .with(routes + "own.auth-header", "X-User")
             .with(routes + "own.open-paths", "POST /login/*")
-            .with(routes + "tuned.delivery", "at-most-once")
             .with(routes + "tuned.harmless-statuses", "503")
             .with(routes + "tuned.fingerprint-headers", "X-Account")
             .with(routes + "tuned.replay-cookies", "true")
             .with(routes + "gone.url", "http://127.0.0.1:" + Ports.free())
-            .with(routes + "gone.delivery", "at-most-once")
             .with("justonce.idempotency.tombstones", "P30D")
             .with("justonce.idempotency.cache-bytes", "0")
             .with("justonce.idempotency.purge-interval", "PT1S")
