@@ -254,7 +254,8 @@ paths:
       tags: [refunds]
       summary: Give money of a paid order back
       description: >-
-        Records the refund. The provider is asked right afterwards, with one key until it answers, so the refund is made once. Role `payments`.
+        Records the refund, which needs an idempotency key or a `reference`. Both stay with the refund, so a retry never refunds again.
+        The provider is asked right afterwards, with one key until it answers, so the refund is made once. Role `payments`.
       x-problems: [malformed-request, validation-failed, order-not-found, order-state-conflict, payment-not-found, refund-reference-used, refund-too-high, return-too-high]
       requestBody:
         required: true
@@ -262,10 +263,10 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/AskRefund"
-            example: {amountMinor: 1290, reason: one bag came back, returnLines: [{sku: espresso-beans-1kg, quantity: 1}]}
+            example: {amountMinor: 1290, reference: R-1, reason: one bag came back, returnLines: [{sku: espresso-beans-1kg, quantity: 1}]}
       responses:
         "200":
-          description: The order already has a refund with this reference.
+          description: The order already has a refund with this reference or key.
           content:
             application/json:
               schema:
@@ -1082,7 +1083,7 @@ paths:
       operationId: refundUnappliedPayment
       tags: [admin payments]
       summary: Refund an unapplied payment through its provider
-      description: Refunds what is left of it, once. The payment becomes `REFUNDED` when the provider has done so. Role `finance` or above.
+      description: Refunds what is left of it, once. It needs an idempotency key. The payment becomes `REFUNDED` when the provider has done so. Role `finance` or above.
       x-problems: [malformed-request, validation-failed, payment-not-found, payment-state-conflict]
       requestBody:
         $ref: "#/components/requestBodies/Reason"
@@ -1420,10 +1421,10 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/AskRefund"
-            example: {amountMinor: 500, reason: the parcel was late}
+            example: {amountMinor: 500, reference: goodwill-1, reason: the parcel was late}
       responses:
         "200":
-          description: The order already has a refund with this reference.
+          description: The order already has a refund with this reference or key.
           content:
             application/json:
               schema:
@@ -3394,7 +3395,7 @@ components:
     ApprovalStatus:
       type: string
       enum: [WAITING, APPROVED, REJECTED, FAILED]
-      description: "`FAILED` means that the action is no longer possible, or would now book another amount, overpay an order or put more at stake"
+      description: "`FAILED` means that the action is no longer possible, or that the balance of its order or payment has changed since it was requested"
     Approval:
       type: object
       required: [id, status, kind, subjectId, orderId, tenant, amountMinor, currency, details, reason, requestedBy, requestedAt, decidedBy,
@@ -4252,7 +4253,7 @@ components:
         amountMinor: {type: integer, format: int64, minimum: 0, description: 0 only with `returnLines`}
         paymentId: {type: [string, "null"], format: uuid, description: "one of the order's `payments`; without it, as few as are needed"}
         reason: {type: [string, "null"], minLength: 1, maxLength: 1024}
-        reference: {type: [string, "null"], minLength: 1, maxLength: 64, description: "your own name of the refund: the order has one with it, whatever the key"}
+        reference: {type: [string, "null"], minLength: 1, maxLength: 64, description: "your own name of the refund: the order has one with it, whatever the key. Required if the request has no idempotency key"}
         returnLines:
           type: [array, "null"]
           maxItems: 100

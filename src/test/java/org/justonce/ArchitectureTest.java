@@ -229,7 +229,7 @@ class ArchitectureTest {
 
   /**
    * The one class more that a package may use: to show secrets once, to let reads take turns, to
-   * report overload.
+   * report overload, to reject a refund because of its key.
    */
   private static final Map<String, String> ONE_MORE =
       Map.of(
@@ -238,6 +238,8 @@ class ArchitectureTest {
           "web",
           ROOT + "idempotency.UnprotectedCalls",
           "productfiles",
+          ROOT + "idempotency.IdempotencyProblem",
+          "refund",
           ROOT + "idempotency.IdempotencyProblem");
 
   private final JavaClasses main =

@@ -21,7 +21,7 @@ import org.justonce.platform.StoredText;
  * @param reference the shop's id of this refund within the order, 1 to 64 characters; null for none
  * @param returnLines the returned units, each sku once; empty for none
  * @param paymentId the payment to refund; null for any
- * @param idempotencyKey the idempotency key of the request; null for none
+ * @param key null for none; a refund is rejected unless it has a key or a reference
  */
 public record RefundOrder(
     @Min(0) long amountMinor,
@@ -30,20 +30,16 @@ public record RefundOrder(
     @NotNull @Size(max = PlaceOrder.MAX_LINES) @EachSkuOnce
         List<PlaceOrder.@Valid Line> returnLines,
     @Size(min = 1, max = 36) @StoredText String paymentId,
-    String idempotencyKey) {
+    RefundKey key) {
 
   public RefundOrder(
       long amountMinor, String reason, String reference, List<PlaceOrder.Line> returnLines) {
     this(amountMinor, reason, reference, returnLines, null, null);
   }
 
-  /** Returns a copy with the key from these idempotency header values, quoted or not. */
-  public RefundOrder withIdempotencyKey(List<String> headerValues) {
-    String unquoted =
-        headerValues.isEmpty()
-            ? null
-            : headerValues.get(0).strip().replaceFirst("^\"(.*?)\"(;.*)?$", "$1");
-    return new RefundOrder(amountMinor, reason, reference, returnLines, paymentId, unquoted);
+  /** Returns a copy with this key, which may be null. */
+  public RefundOrder withKey(RefundKey requestKey) {
+    return new RefundOrder(amountMinor, reason, reference, returnLines, paymentId, requestKey);
   }
 
   /** Reads the command, or throws a {@link ProblemException}: 422 {@code validation-failed}. */

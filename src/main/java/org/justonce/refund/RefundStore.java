@@ -20,6 +20,9 @@ import org.justonce.platform.NodeSingleton;
 @NodeSingleton
 public record RefundStore(@LayersUnit EntityManager entityManager, Database database) {
 
+  /** The request that has used a key, and the first part of its refund. */
+  public record KeyUse(String requestHash, String refundId) {}
+
   @Inject
   public RefundStore {}
 
@@ -31,6 +34,25 @@ public record RefundStore(@LayersUnit EntityManager entityManager, Database data
       database.execute(
           "UPDATE refund SET due_at = " + database.now() + " WHERE id = ?", refund.id());
     }
+  }
+
+  /** Stores a key's use, unless the key has one. Waits for a concurrent use to end. */
+  public boolean tryAddKey(RefundKey key, KeyUse use) {
+    return database.insertIfAbsent(
+        "INSERT INTO refund_key (key_hash, request_hash, refund_id) VALUES (?, ?, ?)",
+        key.hash(),
+        use.requestHash(),
+        use.refundId());
+  }
+
+  public Optional<KeyUse> findKey(RefundKey key) {
+    return database
+        .read(
+            "SELECT request_hash, refund_id FROM refund_key WHERE key_hash = ?",
+            row -> new KeyUse(row.getString(1), row.getString(2)),
+            key.hash())
+        .stream()
+        .findFirst();
   }
 
   /** All refunds of an order, oldest first. */

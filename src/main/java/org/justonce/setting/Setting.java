@@ -84,7 +84,14 @@ public enum Setting {
   OIDC_SESSION("justonce.oidc.session", "PT1H", duration("PT1M", "P1D")),
   APPROVAL_THRESHOLDS("justonce.approval.thresholds", null, TEXT),
   APPROVAL_DAILY_LIMITS("justonce.approval.daily-limits", null, TEXT),
-  APPROVAL_STRICT("justonce.approval.strict", "false", BOOLEAN),
+  /** Gone. {@code true} asks for what always holds, and nodes of 1.3.0 may still need it. */
+  APPROVAL_STRICT(
+      "justonce.approval.strict",
+      null,
+      oneOf("true"),
+      new Removed(
+          "(?i)(?!true$).+",
+          "a request for approval always ends when its balance changes. Remove the setting")),
   SECRETS_KEYS("justonce.secrets.keys", null, TEXT),
 
   // database

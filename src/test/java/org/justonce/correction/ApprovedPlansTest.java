@@ -57,83 +57,53 @@ class ApprovedPlansTest extends MoneyFixture {
   }
 
   @Test
-  void requestsForSeveralInstalmentsAreApprovedOneAfterTheOther() {
+  void approvingOneInstalmentEndsTheRequestsForTheOthers() {
     String order = invoice(2000, true);
     List<Approval> requests =
         Stream.of("first", "second", "third")
             .map(reference -> requestPayment(order, reference, 600, AmountRule.MUST_FIT))
             .toList();
 
-    assertThat(requests).map(this::approve).containsOnly(Approval.Status.APPROVED);
+    assertThat(requests)
+        .map(this::approve)
+        .containsExactly(Approval.Status.APPROVED, Approval.Status.FAILED, Approval.Status.FAILED);
   }
 
   @ParameterizedTest
   @CsvSource({
-    "false, MUST_FIT,          600,  100,  APPROVED, 700",
-    "false, MUST_FIT,          600,  600,  APPROVED, 1200",
-    "false, MUST_FIT,          600,  1400, APPROVED, 2000",
-    "false, MUST_FIT,          600,  1401, FAILED,   1401",
-    "false, ACCEPT_DIFFERENCE, 600,  100,  APPROVED, 700",
-    "false, ACCEPT_DIFFERENCE, 600,  600,  FAILED,   600",
-    "false, ACCEPT_DIFFERENCE, 600,  1401, FAILED,   1401",
-    "false, ACCEPT_DIFFERENCE, 2100, 100,  FAILED,   100",
-    "true,  MUST_FIT,          600,  100,  FAILED,   100",
-    "true,  ACCEPT_DIFFERENCE, 600,  100,  FAILED,   100"
+    "MUST_FIT,          600,  100",
+    "MUST_FIT,          600,  600",
+    "MUST_FIT,          600,  1401",
+    "ACCEPT_DIFFERENCE, 600,  100",
+    "ACCEPT_DIFFERENCE, 600,  600",
+    "ACCEPT_DIFFERENCE, 600,  1401",
+    "ACCEPT_DIFFERENCE, 2100, 100"
   })
-  void aRequestOutlastsAnInstalmentOnlyIfItStillFits(
-      boolean isStrict,
-      AmountRule rule,
-      long requestedMinor,
-      long arrivedMinor,
-      Approval.Status expected,
-      long paidMinor) {
-    gate =
-        TestedApprovalServices.of(
-            shop.services, shop.providers, shop.onDemandLookups, "5 EUR", null, isStrict);
+  void anInstalmentEndsARequestEvenIfThatStillFits(
+      AmountRule rule, long requestedMinor, long arrivedMinor) {
     String order = invoice(2000, true);
     Approval request = requestPayment(order, "statement", requestedMinor, rule);
 
     transfer("tx", order, arrivedMinor);
 
-    assertThat(approve(request)).isEqualTo(expected);
-    assertThat(books(order)).containsPattern("paid " + paidMinor + "\\b");
+    assertThat(approve(request)).isEqualTo(Approval.Status.FAILED);
+    assertThat(books(order)).containsPattern("paid " + arrivedMinor + "\\b");
   }
 
   @ParameterizedTest
-  @CsvSource({"100, APPROVED", "600, FAILED", "1500, FAILED"})
-  void aRequestWithoutStoredEffectsFollowsTheSameRules(
-      long arrivedMinor, Approval.Status expected) {
+  @ValueSource(longs = {100, 600, 1500})
+  void aRequestWithoutStoredEffectsFollowsTheSameRules(long arrivedMinor) {
     String order = invoice(2000, true);
     Approval request = requestPayment(order, "statement", 600, AmountRule.ACCEPT_DIFFERENCE);
     shop.clock.database.execute("DELETE FROM approval_plan");
 
     transfer("tx", order, arrivedMinor);
 
-    assertThat(approve(request)).isEqualTo(expected);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"false, APPROVED", "true, FAILED"})
-  void aRequestToRefundOutlastsARefundAtTheProviderUnlessApprovalsAreStrict(
-      boolean isStrict, Approval.Status expected) {
-    gate =
-        TestedApprovalServices.of(
-            shop.services, shop.providers, shop.onDemandLookups, "5 EUR", null, isStrict);
-    String order = invoice(2000);
-    transfer("tx", order, 2000);
-    RefundOrder refund = new RefundOrder(600, "goodwill", null, List.of());
-    Approval request =
-        runAs(finance("ann"), () -> gate.dualControl().refund(order, refund))
-            .approval()
-            .orElseThrow();
-
-    report(Change.REFUNDED, "re", order, 600);
-
-    assertThat(approve(request)).isEqualTo(expected);
+    assertThat(approve(request)).isEqualTo(Approval.Status.FAILED);
   }
 
   @Test
-  void aRequestToCancelOutlastsAnInstalment() {
+  void anInstalmentEndsARequestToCancel() {
     String order = invoice(2000, true);
     Approval request =
         runAs(finance("ann"), () -> gate.dualControl().cancel(order, DECISION))
@@ -142,7 +112,7 @@ class ApprovedPlansTest extends MoneyFixture {
 
     transfer("tx", order, 100);
 
-    assertThat(approve(request)).isEqualTo(Approval.Status.APPROVED);
+    assertThat(approve(request)).isEqualTo(Approval.Status.FAILED);
   }
 
   @Test
@@ -275,13 +245,8 @@ class ApprovedPlansTest extends MoneyFixture {
         .containsExactly(false, true);
   }
 
-  @ParameterizedTest
-  @CsvSource({"false, APPROVED", "true, FAILED"})
-  void aRefundThatIsPendingAtTheProviderCountsLikeOneThatHasSucceeded(
-      boolean isStrict, Approval.Status expected) {
-    gate =
-        TestedApprovalServices.of(
-            shop.services, shop.providers, shop.onDemandLookups, "5 EUR", null, isStrict);
+  @Test
+  void aRefundThatIsPendingAtTheProviderCountsLikeOneThatHasSucceeded() {
     String order = invoice(2000);
     transfer("tx", order, 2000);
     RefundOrder refund = new RefundOrder(600, "broken", "R-1", List.of());
@@ -293,7 +258,7 @@ class ApprovedPlansTest extends MoneyFixture {
     report(Change.REFUND_PENDING, "re", null, 600);
 
     assertThat(shop.services.queries.pendingRefundMinor(order)).isEqualTo(600);
-    assertThat(approve(request)).isEqualTo(expected);
+    assertThat(approve(request)).isEqualTo(Approval.Status.FAILED);
   }
 
   @Test

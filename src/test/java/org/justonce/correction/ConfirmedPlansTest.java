@@ -23,6 +23,7 @@ import org.justonce.admin.approval.Unconfirmed;
 import org.justonce.console.orders.PlanWording;
 import org.justonce.order.MoneyFixture;
 import org.justonce.order.TestedOrders;
+import org.justonce.order.UngatedCommands;
 import org.justonce.payment.AmountRule;
 import org.justonce.payment.PaymentFact;
 import org.justonce.payment.ResolutionAction;
@@ -140,20 +141,20 @@ class ConfirmedPlansTest extends MoneyFixture {
   }
 
   @Test
-  void anApproverConfirmsTheCurrentPlanAndAnOutdatedRequestIsRejectedAtOnce() {
+  void anApproverConfirmsThePlanAndARequestThatIsOutdatedMeanwhileEnds() {
     String order = invoice(2000, true);
     Command payment = pay(order, "statement", 600);
     Approval request = confirm(payment, plan(payment)).approval().orElseThrow();
     PlanPreview shown = planOfApproving(request, "");
+    assertThat(figures(shown)).isEqualTo("600 | Due before 2000, Gets 600, Stays due 1400");
 
     transfer("first", order, 100);
-    assertThat(figures(planOfApproving(request, shown.fingerprint())))
-        .isEqualTo("600 | Due before 1900, Gets 600, Stays due 1300");
-    transfer("second", order, 1800);
-    assertThat(rejectionOf(approve(request, ""))).startsWith("The request is outdated.");
+    approve(request, shown.fingerprint());
 
-    assertThat(gate.store().findWaiting(order)).hasSize(1);
-    assertThat(books(order)).isEqualTo("OPEN paid 1900 due 100");
+    assertThat(gate.store().find(request.id()))
+        .map(Approval::status)
+        .contains(Approval.Status.FAILED);
+    assertThat(books(order)).isEqualTo("OPEN paid 100 due 1900");
   }
 
   @Test
@@ -220,7 +221,7 @@ class ConfirmedPlansTest extends MoneyFixture {
             figures(
                 plan(
                     commands ->
-                        commands.refund(order, new RefundOrder(30, "goodwill", null, List.of())))))
+                        commands.refund(order, new RefundOrder(30, "goodwill", "R-1", List.of())))))
         .isEqualTo("30 | Refunded or disputed before 10, Refund 30");
   }
 
@@ -229,7 +230,11 @@ class ConfirmedPlansTest extends MoneyFixture {
     String payment = transfer("tx", "INV", 100);
     report(Change.REFUNDED, "re", null, 30);
 
-    assertThat(figures(plan(commands -> commands.refundUnapplied(payment, DECISION))))
+    assertThat(
+            figures(
+                plan(
+                    commands ->
+                        commands.refundUnapplied(payment, DECISION, UngatedCommands.newKey()))))
         .isEqualTo("70");
   }
 

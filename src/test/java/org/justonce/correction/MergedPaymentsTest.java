@@ -22,6 +22,7 @@ import org.justonce.application.paging.TimeSlice;
 import org.justonce.inquiry.DisputeList;
 import org.justonce.order.MoneyFixture;
 import org.justonce.order.TestedOrders;
+import org.justonce.order.UngatedCommands;
 import org.justonce.payment.reversal.PaymentReversalFact.Change;
 import org.justonce.refund.RefundResult;
 import org.justonce.refund.RefundView;
@@ -96,6 +97,7 @@ class MergedPaymentsTest extends MoneyFixture {
   }
 
   private ResultOrApproval<RefundResult> refund(String paymentId) {
-    return runAs(OPERATOR, () -> dualControl.refundUnapplied(paymentId, DECISION));
+    return runAs(
+        OPERATOR, () -> dualControl.refundUnapplied(paymentId, DECISION, UngatedCommands.newKey()));
   }
 }

@@ -6,6 +6,7 @@ import jakarta.inject.Inject;
 import jakarta.json.JsonValue;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 import org.jboss.arquillian.container.test.api.Deployment;
@@ -22,6 +23,7 @@ import org.justonce.order.command.PlaceOrder;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.PaymentFact;
 import org.justonce.platform.CommonProblem;
+import org.justonce.refund.RefundKey;
 import org.justonce.refund.RefundOrder;
 import org.justonce.refund.request.RefundService;
 
@@ -91,7 +93,12 @@ class RepeatedOrderIT {
     PlaceResult result =
         repeatDuringTwoCalls(
             () -> orders.markPaid(TenantScope.of(TENANT), payment, Arrival.byApi()),
-            () -> refunds.request(TenantScope.of(TENANT), orderId, oneUnit, Arrival.byApi()));
+            () ->
+                refunds.request(
+                    TenantScope.of(TENANT),
+                    orderId,
+                    oneUnit.withKey(new RefundKey(TENANT, UUID.randomUUID().toString())),
+                    Arrival.byApi()));
 
     assertThat(result).isInstanceOf(PlaceResult.PlacedBefore.class);
     assertThat(fixture.available(sku)).isEqualTo(9);

@@ -39,7 +39,7 @@ class TenantIsolationTest {
 
   private static final TenantScope OWNER = TenantScope.of(TENANT);
   private static final TenantScope OTHER_TENANT = TenantScope.of("globex");
-  private static final RefundOrder REFUND = new RefundOrder(50, null, null, List.of());
+  private static final RefundOrder REFUND = new RefundOrder(50, null, "R-1", List.of());
 
   private TestedOrders shop;
   private String sku;

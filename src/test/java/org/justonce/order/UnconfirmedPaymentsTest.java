@@ -205,7 +205,7 @@ class UnconfirmedPaymentsTest extends MoneyFixture {
     shop.services.refunds.request(
         TenantScope.ALL,
         order,
-        new RefundOrder(20, null, null, List.of(), paymentId("statement"), null),
+        new RefundOrder(20, null, "R-1", List.of(), paymentId("statement"), null),
         Arrival.byApi());
     RefundOutcomeService outcomes = shop.services.refundOutcomes;
     String refund = shop.services.queryStrings("SELECT id FROM refund").get(0);

@@ -15,6 +15,8 @@ import org.justonce.correction.ResolutionResult;
 import org.justonce.payment.AmountRule;
 import org.justonce.payment.Decision;
 import org.justonce.payment.ResolutionAction;
+import org.justonce.platform.Identifiers;
+import org.justonce.refund.RefundKey;
 import org.justonce.refund.RefundRecord;
 import org.justonce.refund.RefundResult;
 import org.justonce.refund.booking.RecordedRefunds;
@@ -80,7 +82,11 @@ public class UngatedCommands {
   }
 
   public RefundResult refundUnapplied(String paymentId, Decision decision) {
-    return unappliedPayments.plan(paymentId, decision).execute();
+    return unappliedPayments.plan(paymentId, decision, newKey()).execute();
+  }
+
+  public static RefundKey newKey() {
+    return new RefundKey("test", Identifiers.next());
   }
 
   public RefundResult resolveRefund(

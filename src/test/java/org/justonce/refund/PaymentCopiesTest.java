@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.justonce.correction.Correction;
 import org.justonce.correction.PaymentShare;
 import org.justonce.order.MoneyFixture;
+import org.justonce.order.UngatedCommands;
 import org.justonce.payment.AmountRule;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.PaymentFact;
@@ -28,7 +29,8 @@ class PaymentCopiesTest extends MoneyFixture {
   }
 
   private String refund(String payment) {
-    return outcomeOf(() -> shop.services.unappliedRefunds.plan(payment, DECISION));
+    return outcomeOf(
+        () -> shop.services.unappliedRefunds.plan(payment, DECISION, UngatedCommands.newKey()));
   }
 
   @Test

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.application.TenantScope;
 import org.justonce.order.TestedOrders;
+import org.justonce.order.UngatedCommands;
 import org.justonce.order.command.PlaceOrder;
 import org.justonce.order.event.EventIds;
 import org.justonce.payment.Arrival;
@@ -62,7 +63,8 @@ class RefundServiceTest {
     return shop.refunds.request(
         SCOPE,
         orderId,
-        new RefundOrder(amountMinor, null, reference, List.of(returnedLines)),
+        new RefundOrder(amountMinor, null, reference, List.of(returnedLines))
+            .withKey(UngatedCommands.newKey()),
         Arrival.byApi());
   }
 
@@ -122,7 +124,7 @@ class RefundServiceTest {
 
   @Test
   void onlyAPaidOrderOfTheCallerIsRefunded() {
-    RefundOrder command = new RefundOrder(1, null, null, List.of());
+    RefundOrder command = new RefundOrder(1, null, "R-1", List.of());
     assertThat(
             outcome(
                 shop.refunds.request(TenantScope.of("globex"), orderId, command, Arrival.byApi())))
@@ -313,7 +315,8 @@ class RefundServiceTest {
                 shop.refunds.request(
                     SCOPE,
                     orderId,
-                    new RefundOrder(amount, null, null, List.of(), payment, null),
+                    new RefundOrder(
+                        amount, null, null, List.of(), payment, UngatedCommands.newKey()),
                     Arrival.byApi()));
 
     assertThat(refund.apply(151, cardPaymentId)).isEqualTo("refund-too-high");

@@ -49,6 +49,7 @@ class PersonTest {
             null,
             List.of(),
             false,
+            null,
             "another name",
             requester,
             Instant.EPOCH,

@@ -27,7 +27,8 @@ import org.justonce.it.rig.ProductSources;
 /** Tests the table of settings, and that the manual, the libraries and the server agree with it. */
 class SettingTest {
 
-  private static final Set<Setting> UNDOCUMENTED = Set.of(Setting.EFFECTS_IN_TRANSACTIONS);
+  private static final Set<Setting> UNDOCUMENTED =
+      Set.of(Setting.EFFECTS_IN_TRANSACTIONS, Setting.APPROVAL_STRICT);
 
   private final Map<String, Setting> byKey =
       Stream.of(Setting.values()).collect(Collectors.toMap(Setting::key, setting -> setting));
@@ -93,6 +94,14 @@ class SettingTest {
     assertThat(Setting.removedAmong(List.of("PATH", "justonce.db.host", name), values))
         .containsExactly(error);
     assertThatThrownBy(() -> Setting.CORRELATE_BY.read(values)).hasMessage(error);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, 1", "0, 1", "true, 0"})
+  void approvalsThatAreNotStrictStopTheStart(String value, int errors) {
+    assertThat(Setting.removedAmong(List.of("JUSTONCE_APPROVAL_STRICT"), _ -> Optional.of(value)))
+        .hasSize(errors)
+        .allMatch(error -> error.endsWith("Remove the setting"));
   }
 
   @Test

@@ -97,7 +97,7 @@ class ApprovalGateArchitectureTest {
 
   record GateBypass(UnappliedRefundService payments) {
     void refund(String paymentId, Decision decision) {
-      payments.plan(paymentId, decision);
+      payments.plan(paymentId, decision, null);
     }
   }
 }

@@ -166,7 +166,9 @@ final class Operators {
                       "has " + ref + " refunded",
                       () -> 0L,
                       () ->
-                          approvalServices.dualControl().refundUnapplied(id, decisionBy(operator))))
+                          approvalServices
+                              .dualControl()
+                              .refundUnapplied(id, decisionBy(operator), UngatedCommands.newKey())))
               .forEach(
                   refund ->
                       fourEyes.recordSoloDecision(

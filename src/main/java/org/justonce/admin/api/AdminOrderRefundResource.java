@@ -19,7 +19,9 @@ import org.justonce.application.TenantScope;
 import org.justonce.application.json.RequestDocument;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.order.api.OfOrder;
+import org.justonce.platform.CallerTenant;
 import org.justonce.platform.KeyHeader;
+import org.justonce.refund.RefundKey;
 import org.justonce.refund.RefundOrder;
 import org.justonce.refund.RefundView;
 import org.justonce.refund.api.RefundResource;
@@ -48,7 +50,8 @@ public class AdminOrderRefundResource {
   @RolesAllowed({Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
   public Response requestRefund(@PathParam("id") String orderId, RequestDocument body) {
     body.text("reason"); // Records a validation error if the reason is missing.
-    RefundOrder command = RefundOrder.read(body).withIdempotencyKey(keyHeader.fields(request));
+    RefundKey key = RefundKey.ofHeader(CallerTenant.keyScope(request), keyHeader.fields(request));
+    RefundOrder command = RefundOrder.read(body).withKey(key);
     return dualControl
         .refund(orderId, command)
         .map(

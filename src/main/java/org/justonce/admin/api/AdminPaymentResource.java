@@ -5,6 +5,7 @@ import static org.justonce.platform.SharedJson.JSON;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
@@ -13,6 +14,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.function.Function;
@@ -35,7 +37,10 @@ import org.justonce.order.query.PaymentQueries;
 import org.justonce.payment.Decision;
 import org.justonce.payment.Payment;
 import org.justonce.payment.PaymentView;
+import org.justonce.platform.CallerTenant;
+import org.justonce.platform.KeyHeader;
 import org.justonce.platform.Problem;
+import org.justonce.refund.RefundKey;
 import org.justonce.refund.RefundView;
 import org.justonce.refund.api.RefundResource;
 import org.justonce.security.CurrentCaller;
@@ -53,6 +58,9 @@ public class AdminPaymentResource {
   @Inject private PaymentList paymentList;
   @Inject private DualControl money;
   @Inject private VisibleReceipts receipts;
+  @Inject private KeyHeader keyHeader;
+
+  @Context private HttpServletRequest request;
 
   /** 200 with a page of payments, oldest first; the Link header leads to the next page. */
   @GET
@@ -133,7 +141,8 @@ public class AdminPaymentResource {
   }
 
   /**
-   * 201 with the refund of an unapplied payment, 200 when it was asked for before; 404, 409, 422.
+   * 201 with the refund of an unapplied payment, 200 when it was asked for before; 400, 404, 409,
+   * 422.
    */
   @POST
   @Path("{id}/refunds")
@@ -142,8 +151,9 @@ public class AdminPaymentResource {
   @RolesAllowed({Roles.FINANCE, Roles.OPS})
   public Response refund(@PathParam("id") String id, RequestDocument body) {
     Decision decision = new Decision(CurrentCaller.name(), Reason.read(body).reason());
+    RefundKey key = RefundKey.ofHeader(CallerTenant.keyScope(request), keyHeader.fields(request));
     return money
-        .refundUnapplied(id, decision)
+        .refundUnapplied(id, decision, key)
         .map(
             result ->
                 RefundResource.toResponse(

@@ -5,14 +5,9 @@ import static org.justonce.platform.SharedJson.JSON;
 import jakarta.json.JsonObject;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.IntStream;
-import org.justonce.application.Refusal;
 import org.justonce.application.json.NullableText;
 import org.justonce.application.paging.ListCursor;
-import org.justonce.order.plan.MoneyAtRisk;
 import org.justonce.order.plan.OrderEffect;
-import org.justonce.order.plan.Plan;
 import org.justonce.security.ApiClient;
 
 /**
@@ -20,6 +15,7 @@ import org.justonce.security.ApiClient;
  *
  * @param effects what the approver is shown; empty if no order changes
  * @param hasPlan false if release 1.1.0 stored the request, without its effects
+ * @param payments their balances at the time of the request; null if 1.3.0 or earlier stored it
  * @param requesterId the person behind the login or API key name {@code requestedBy}; see {@link
  *     ApiClient#person}
  * @param decidedBy null while the request is waiting, as is {@code decidedAt}
@@ -31,6 +27,7 @@ public record Approval(
     Stake stake,
     List<OrderEffect> effects,
     boolean hasPlan,
+    List<PaymentBalance> payments,
     String requestedBy,
     String requesterId,
     Instant requestedAt,
@@ -45,7 +42,7 @@ public record Approval(
     WAITING,
     APPROVED,
     REJECTED,
-    /** The request is no longer possible, or would now do something else than was shown. */
+    /** The request is no longer possible, or the balance of its order or payment has changed. */
     FAILED
   }
 
@@ -82,52 +79,9 @@ public record Approval(
         || caller.name().equalsIgnoreCase(requestedBy);
   }
 
-  /**
-   * Whether the other request has the same kind and details. A refund without a reference or
-   * idempotency key must also have the same requester and reason.
-   */
-  boolean isRepeatedBy(MoneyRequest other, ApiClient caller) {
-    return request.kind() == other.kind()
-        && request.details().toString().equals(other.details().toString())
-        && (other.hasIdentifier()
-            || (request.reason().equals(other.reason()) && caller.isSamePersonAs(requesterId)));
-  }
-
-  /**
-   * Why the request does not cover the command's current plan; empty if it does.
-   *
-   * @param isStrict whether any change of an order's balance outdates the request
-   */
-  Optional<String> whyOutdated(Plan<?> plan, boolean isStrict) {
-    MoneyAtRisk risk = plan.risk().orElse(null);
-    if (risk == null) {
-      return plan.rejection().map(Refusal::detail);
-    }
-    if (risk.atRiskMinor() > stake.amountMinor()) {
-      return Optional.of("More money is at stake than when it was requested.");
-    }
-    boolean isUnchanged =
-        hasPlan
-            ? effects.equals(risk.effects())
-            : risk.isOutflow() || risk.atRiskMinor() == stake.amountMinor();
-    return isUnchanged || (!isStrict && covers(risk))
-        ? Optional.empty()
-        : Optional.of("The order's balance has changed since it was requested.");
-  }
-
-  private boolean covers(MoneyAtRisk risk) {
-    if (request.kind() == MoneyRequest.Kind.CANCEL_ORDER) {
-      return true;
-    }
-    List<OrderEffect> current = risk.effects();
-    if (!hasPlan) {
-      long arrivedMinor = stake.amountMinor() - risk.atRiskMinor();
-      return current.stream()
-          .allMatch(
-              effect -> effect.overpaymentMinor() == 0 && effect.amountMinor() != arrivedMinor);
-    }
-    return effects.size() == current.size()
-        && IntStream.range(0, effects.size()).allMatch(i -> effects.get(i).covers(current.get(i)));
+  /** Whether a request whose key is new asks for the same thing as this one. */
+  boolean isRepeatedBy(MoneyRequest other) {
+    return request.hasCommandOf(other) && !request.isIdentifiedByKey();
   }
 
   public ListCursor cursor() {

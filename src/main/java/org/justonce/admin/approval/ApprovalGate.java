@@ -4,8 +4,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import java.util.Optional;
-import java.util.Set;
-import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.admin.AuditLog;
 import org.justonce.application.Refusal;
 import org.justonce.order.OrderProblem;
@@ -14,10 +12,9 @@ import org.justonce.order.plan.Plan;
 import org.justonce.order.plan.PlanResult;
 import org.justonce.order.query.OrderQueries;
 import org.justonce.order.query.PaymentQueries;
-import org.justonce.payment.PaymentProblem;
 import org.justonce.platform.Database;
 import org.justonce.platform.ProblemException;
-import org.justonce.platform.ProblemType;
+import org.justonce.refund.RefundKey;
 import org.justonce.security.ApiClient;
 import org.justonce.security.ApprovalThresholds;
 import org.justonce.security.AuditAction;
@@ -42,7 +39,7 @@ class ApprovalGate {
   private AuditLog audit;
   private EarlierDecisions earlierDecisions;
   private PlanPreviews previews;
-  private boolean isStrict;
+  private BalanceCheck balances;
 
   /** For the container. */
   ApprovalGate() {}
@@ -55,9 +52,8 @@ class ApprovalGate {
       AuditLog audit,
       Database database,
       OrderQueries orders,
-      PaymentQueries payments,
-      @ConfigProperty(name = "justonce.approval.strict", defaultValue = "false") boolean isStrict) {
-    this.isStrict = isStrict;
+      PaymentQueries payments) {
+    this.balances = new BalanceCheck(payments);
     this.earlierDecisions = new EarlierDecisions(database);
     this.previews = new PlanPreviews(orders, payments);
     this.thresholds = thresholds;
@@ -72,6 +68,10 @@ class ApprovalGate {
     ApiClient caller = CurrentCaller.get();
     Plan<T> plan = action.planner().get();
     Optional<MoneyAtRisk> risk = plan.risk();
+    Optional<Approval> withSameKey = risk.flatMap(_ -> approvals.findByKeyOf(action.request()));
+    if (withSameKey.isPresent()) {
+      return ResultOrApproval.waitingFor(requireWaitingRetry(withSameKey.get(), action.request()));
+    }
     boolean needsApproval =
         risk.filter(known -> needsSecondPerson(caller, known, action.request().targetId()))
             .isPresent();
@@ -88,8 +88,8 @@ class ApprovalGate {
     if (needsApproval) {
       return ResultOrApproval.waitingFor(
           approvals.findWaiting(action.request().targetId()).stream()
-              .filter(earlier -> earlier.isRepeatedBy(action.request(), caller))
-              .filter(earlier -> earlier.whyOutdated(plan, isStrict).isEmpty())
+              .filter(earlier -> earlier.isRepeatedBy(action.request()))
+              .filter(earlier -> balances.whyOutdated(earlier, plan).isEmpty())
               .findFirst()
               .orElseGet(() -> requestApproval(action.request(), risk.get(), caller)));
     }
@@ -98,6 +98,21 @@ class ApprovalGate {
       dailyTotals.add(caller, risk.orElseThrow());
     }
     return ResultOrApproval.done(result);
+  }
+
+  /** A key gets one decision, even if a retry would need no approval, as on the next day. */
+  private static Approval requireWaitingRetry(Approval approval, MoneyRequest retry) {
+    MoneyRequest first = approval.request();
+    if (!first.hasCommandOf(retry) || !first.reason().equals(retry.reason())) {
+      throw new ProblemException(RefundKey.REUSED.problem(), RefundKey.REUSED.detail());
+    }
+    if (approval.status() != Approval.Status.WAITING) {
+      throw new ProblemException(
+          ApprovalProblem.APPROVAL_STATE_CONFLICT,
+          "This refund has asked for approval before, and the request %s is %s."
+              .formatted(approval.id(), approval.status()));
+    }
+    return approval;
   }
 
   /** Returns what keeps the plan from being executed; empty if it is the confirmed one. */
@@ -120,18 +135,16 @@ class ApprovalGate {
         .map(Unconfirmed.Rejected::new);
   }
 
-  /** Takes the locks of a requested action, and compares its plan with what the approver saw. */
+  /**
+   * Takes the locks of a requested action, and compares its plan with what the approver saw. An
+   * outdated request needs no confirmation, because approving it only ends it.
+   */
   Optional<Unconfirmed> compare(
       Confirmation confirmation, Approval approval, MoneyAction<?> action) {
     Plan<?> plan = action.planner().get();
-    return approval
-        .whyOutdated(plan, isStrict)
-        .map(
-            why ->
-                new Refusal(
-                    ApprovalProblem.APPROVAL_STATE_CONFLICT, "The request is outdated. " + why))
-        .<Unconfirmed>map(Unconfirmed.Rejected::new)
-        .or(() -> compare(confirmation, action.request(), plan, false));
+    return balances.whyOutdated(approval, plan).isPresent()
+        ? Optional.empty()
+        : compare(confirmation, action.request(), plan, false);
   }
 
   /** A payment whose amount could not be parsed counts as above every threshold. */
@@ -148,7 +161,9 @@ class ApprovalGate {
   }
 
   private Approval requestApproval(MoneyRequest request, MoneyAtRisk risk, ApiClient caller) {
-    Approval added = approvals.add(previews.of(request, risk, true), risk, caller);
+    Approval added =
+        approvals.add(
+            previews.of(request, risk, true), risk, balances.balancesOf(request, risk), caller);
     auditApproval(added, AuditAction.APPROVAL_REQUESTED, request.reason(), Outcome.WAITING);
     return added;
   }
@@ -162,7 +177,7 @@ class ApprovalGate {
       Approval approval, MoneyAction<T> action) {
     Plan<T> plan = action.planner().get();
     Optional<String> failure =
-        approval.whyOutdated(plan, isStrict).or(() -> failureOf(execute(action, plan)));
+        balances.whyOutdated(approval, plan).or(() -> failureOf(execute(action, plan)));
     auditApproval(
         approval,
         AuditAction.APPROVAL_GRANTED,
@@ -175,17 +190,7 @@ class ApprovalGate {
 
   /** Returns why a waiting request can no longer be carried out, if so, and audits its end. */
   Optional<String> auditIfOutdated(Approval approval, MoneyAction<?> action) {
-    Plan<?> plan = action.planner().get();
-    // A pending refund or an open dispute rejects a command only until it has ended.
-    boolean mayPass =
-        plan.rejection()
-            .map(Refusal::problem)
-            .filter(
-                Set.<ProblemType>of(
-                        PaymentProblem.PAYMENT_STATE_CONFLICT, OrderProblem.REFUND_TOO_HIGH)
-                    ::contains)
-            .isPresent();
-    Optional<String> reason = mayPass ? Optional.empty() : approval.whyOutdated(plan, isStrict);
+    Optional<String> reason = balances.whyOutdated(approval, action.planner().get());
     reason.ifPresent(
         why -> auditApproval(approval, AuditAction.APPROVAL_REJECTED, why, Outcome.FAILED));
     return reason;

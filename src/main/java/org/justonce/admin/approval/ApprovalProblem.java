@@ -17,7 +17,7 @@ public enum ApprovalProblem implements ProblemType {
       "approval-state-conflict",
       409,
       "The request cannot be decided this way",
-      "It was decided otherwise before, or its order no longer allows it.",
+      "It was decided otherwise before, or the balance of its order or payment has changed.",
       "Read the request. If the money is still to be moved, request that again."),
   SECOND_PERSON_REQUIRED(
       "second-person-required",

@@ -4,8 +4,10 @@ import static org.justonce.platform.SharedJson.JSON;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import jakarta.json.JsonArray;
 import jakarta.json.JsonNumber;
 import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
 import jakarta.transaction.Transactional;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -23,6 +25,7 @@ import org.justonce.platform.Identifiers;
 import org.justonce.platform.ListQuery;
 import org.justonce.platform.SqlQuery;
 import org.justonce.platform.StoredInstant;
+import org.justonce.refund.RefundKey;
 import org.justonce.security.ApiClient;
 
 /**
@@ -48,7 +51,11 @@ public class ApprovalStore {
   }
 
   /** Stores a new request with the status {@code WAITING}. */
-  Approval add(PlanPreview preview, MoneyAtRisk amountAtRisk, ApiClient operator) {
+  Approval add(
+      PlanPreview preview,
+      MoneyAtRisk amountAtRisk,
+      List<PaymentBalance> payments,
+      ApiClient operator) {
     MoneyRequest request = preview.request();
     String id = Identifiers.next();
     database.execute(
@@ -66,15 +73,20 @@ public class ApprovalStore {
         operator.name(),
         operator.person(),
         Timestamp.from(StoredInstant.now()));
-    database.execute(
-        "INSERT INTO approval_plan (approval_id, plan) VALUES (?, ?)",
-        id,
+    // The key is kept here, because a node of 1.3.0 rejects unknown fields in the command.
+    JsonObjectBuilder plan =
         JSON.createObjectBuilder()
             .add("effects", OrderEffect.json(amountAtRisk.effects()))
+            .add(
+                "payments",
+                JSON.createArrayBuilder(payments.stream().map(PaymentBalance::json).toList()))
             .add("movedMinor", preview.amountMinor())
-            .add("remainderMinor", preview.remainderMinor())
-            .build()
-            .toString());
+            .add("remainderMinor", preview.remainderMinor());
+    if (request.key() != null) {
+      plan.add("keyScope", request.key().scope()).add("key", request.key().value());
+    }
+    database.execute(
+        "INSERT INTO approval_plan (approval_id, plan) VALUES (?, ?)", id, plan.build().toString());
     return find(id).orElseThrow();
   }
 
@@ -83,10 +95,19 @@ public class ApprovalStore {
     return read("subject = ? AND status = 'WAITING' ORDER BY id", targetId);
   }
 
-  /** Returns the newest waiting requests from before this time whose plan is stored. */
-  List<Approval> findWaitingWithPlan(Instant before, int limit) {
+  /** Returns the request, in any status, that has this request's key and target. */
+  Optional<Approval> findByKeyOf(MoneyRequest request) {
+    return request.key() == null
+        ? Optional.empty()
+        : read("subject = ? ORDER BY id", request.targetId()).stream()
+            .filter(approval -> request.key().equals(approval.request().key()))
+            .findFirst();
+  }
+
+  /** Returns the newest waiting requests from before this time. */
+  List<Approval> findWaitingBefore(Instant before, int limit) {
     return read(
-        "status = 'WAITING' AND requested_at < ? AND plan IS NOT NULL ORDER BY requested_at DESC FETCH FIRST "
+        "status = 'WAITING' AND requested_at < ? ORDER BY requested_at DESC FETCH FIRST "
             + limit
             + " ROWS ONLY",
         Timestamp.from(before));
@@ -149,7 +170,10 @@ public class ApprovalStore {
             MoneyRequest.Kind.valueOf(row.getString("kind").replace("+", "")),
             row.getString("subject"),
             StoredJson.parseObject(row.getString("command")),
-            row.getString("reason")),
+            row.getString("reason"),
+            plan.containsKey("key")
+                ? new RefundKey(plan.getString("keyScope"), plan.getString("key"))
+                : null),
         new Approval.Stake(
             row.getString("order_id"),
             row.getString("tenant"),
@@ -161,6 +185,9 @@ public class ApprovalStore {
             plan.get("remainderMinor") instanceof JsonNumber remainder ? remainder.longValue() : 0),
         plan.getJsonArray("effects").getValuesAs(OrderEffect::read),
         storedPlan != null,
+        plan.get("payments") instanceof JsonArray payments
+            ? payments.getValuesAs(PaymentBalance::read)
+            : null,
         row.getString("requested_by"),
         row.getString("requester"),
         row.getTimestamp("requested_at").toInstant(),

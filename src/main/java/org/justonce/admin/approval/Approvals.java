@@ -32,7 +32,8 @@ public class Approvals {
   }
 
   /**
-   * Approves the request and executes it in the same transaction.
+   * Approves the request and executes it in the same transaction. It fails instead if the balance
+   * of its order or payment has changed.
    *
    * @throws ProblemException 403 {@code second-person-required}, 404
    */
@@ -88,7 +89,9 @@ public class Approvals {
     return store.recordDecision(id, Approval.Status.REJECTED, caller.name(), reason);
   }
 
-  /** Fails a waiting request if its order has changed or ended, so that nobody is asked in vain. */
+  /**
+   * Fails a waiting request if its order or payment has changed, so that nobody is asked in vain.
+   */
   public void endIfOutdated(String id) {
     Approval approval = lock(id);
     if (approval.status() == Approval.Status.WAITING) {

@@ -23,6 +23,7 @@ import org.justonce.payment.Decision;
 import org.justonce.payment.PaymentProblem;
 import org.justonce.provider.PaymentProviders;
 import org.justonce.provider.reconcile.OnDemandLookups;
+import org.justonce.refund.RefundKey;
 import org.justonce.refund.RefundOrder;
 import org.justonce.refund.RefundRecord;
 import org.justonce.refund.RefundResult;
@@ -95,8 +96,9 @@ public class DualControl {
   }
 
   /** Submits the refund of a payment that is credited to no order. Transaction: required. */
-  public ResultOrApproval<RefundResult> refundUnapplied(String paymentId, Decision decision) {
-    return submit(actions.forUnappliedRefund(paymentId, decision));
+  public ResultOrApproval<RefundResult> refundUnapplied(
+      String paymentId, Decision decision, RefundKey key) {
+    return submit(actions.forUnappliedRefund(paymentId, decision, key));
   }
 
   /** Submits a decision on a payment that is credited to no order. Transaction: required. */

@@ -29,6 +29,7 @@ import org.justonce.payment.Arrival;
 import org.justonce.payment.Decision;
 import org.justonce.payment.ResolutionAction;
 import org.justonce.platform.NodeSingleton;
+import org.justonce.refund.RefundKey;
 import org.justonce.refund.RefundOrder;
 import org.justonce.refund.RefundRecord;
 import org.justonce.refund.RefundResult;
@@ -66,7 +67,8 @@ record MoneyActions(
       case RECORD_PAYMENT ->
           forPaymentWithoutOrder(
               request.toManualPayment(operator), details.optionalText(MoneyRequest.TENANT_FIELD));
-      case REFUND_OF_UNAPPLIED_PAYMENT -> forUnappliedRefund(targetId, decision);
+      case REFUND_OF_UNAPPLIED_PAYMENT ->
+          forUnappliedRefund(targetId, decision, request.keyOr(approval.id()));
       case APPLY_PAYMENT ->
           forResolution(targetId, request.toResolution(ResolutionAction.APPLY, operator));
       case MARK_PAYMENT_REFUNDED ->
@@ -110,15 +112,16 @@ record MoneyActions(
   }
 
   /** Refunds an unapplied payment, which is one that is credited to no order. */
-  MoneyAction<RefundResult> forUnappliedRefund(String paymentId, Decision decision) {
+  MoneyAction<RefundResult> forUnappliedRefund(String paymentId, Decision decision, RefundKey key) {
     return new MoneyAction<>(
         new MoneyRequest(
             MoneyRequest.Kind.REFUND_OF_UNAPPLIED_PAYMENT,
             paymentId,
             JsonValue.EMPTY_JSON_OBJECT,
-            decision.note()),
+            decision.note(),
+            key),
         decision.operator(),
-        () -> unappliedRefunds.plan(paymentId, decision));
+        () -> unappliedRefunds.plan(paymentId, decision, key));
   }
 
   MoneyAction<ResolutionResult> forResolution(String paymentId, ResolvePayment command) {

@@ -25,6 +25,7 @@ import org.justonce.payment.Decision;
 import org.justonce.payment.PaymentFact;
 import org.justonce.payment.ResolutionAction;
 import org.justonce.platform.Identifiers;
+import org.justonce.refund.RefundKey;
 import org.justonce.refund.RefundOrder;
 import org.justonce.refund.RefundRecord;
 import org.justonce.security.AuditAction;
@@ -35,8 +36,10 @@ import org.justonce.security.AuditedMoney.Outcome;
  *
  * @param targetId the id of the order, payment or refund that the command acts on
  * @param details the command's other fields, named as in the API
+ * @param key of a refund; null for other commands, and if the request has none
  */
-public record MoneyRequest(Kind kind, String targetId, JsonObject details, String reason) {
+public record MoneyRequest(
+    Kind kind, String targetId, JsonObject details, String reason, RefundKey key) {
   static final String TENANT_FIELD = "tenant";
   private static final String KEY_FIELD = "idempotencyKey";
 
@@ -94,8 +97,12 @@ public record MoneyRequest(Kind kind, String targetId, JsonObject details, Strin
     targetId = Identifiers.inSmallLetters(targetId);
   }
 
-  static MoneyRequest of(String orderId, RefundOrder command) {
+  MoneyRequest(Kind kind, String targetId, JsonObject details, String reason) {
+    this(kind, targetId, details, reason, null);
+  }
 
+  static MoneyRequest of(String orderId, RefundOrder command) {
+    boolean hasOnlyKey = command.reference() == null && command.key() != null;
     return new MoneyRequest(
         Kind.REFUND,
         orderId,
@@ -104,11 +111,10 @@ public record MoneyRequest(Kind kind, String targetId, JsonObject details, Strin
             .add("reference", NullableText.of(command.reference()))
             .add("paymentId", NullableText.of(command.paymentId()))
             .add("returnLines", ReturnLines.json(command.returnLines()))
-            .add(
-                KEY_FIELD,
-                NullableText.of(command.reference() == null ? command.idempotencyKey() : null))
+            .add(KEY_FIELD, NullableText.of(hasOnlyKey ? command.key().value() : null))
             .build(),
-        command.reason());
+        command.reason(),
+        command.key());
   }
 
   static MoneyRequest of(MarkOrderPaid command) {
@@ -255,20 +261,30 @@ public record MoneyRequest(Kind kind, String targetId, JsonObject details, Strin
         .add("currency", currency);
   }
 
-  /** Whether a reference, key or id distinguishes this command from another of the same amount. */
-  boolean hasIdentifier() {
-    return kind != Kind.REFUND || !details.isNull("reference") || !details.isNull(KEY_FIELD);
+  /** Whether the other request has the same kind and details, whatever its reason. */
+  boolean hasCommandOf(MoneyRequest other) {
+    return kind == other.kind && details.toString().equals(other.details.toString());
+  }
+
+  /** Whether only the key tells this refund from another of the same amount. */
+  boolean isIdentifiedByKey() {
+    return kind == Kind.REFUND && key != null && details.isNull("reference");
   }
 
   /**
-   * Rebuilds the refund command. Its idempotency key defaults to the approval id, so that approving
-   * again after a database restore does not refund twice.
+   * The key of the approved refund. Releases up to 1.3.0 stored no scope, and accepted requests
+   * without a key. The approval's id stands in for both, so that approving again after a database
+   * restore does not refund twice.
    */
+  RefundKey keyOr(String approvalId) {
+    return key != null ? key : new RefundKey(approvalId, details.getString(KEY_FIELD, approvalId));
+  }
+
   RefundOrder toRefund(String approvalId) {
     return RefundOrder.read(
             new RequestDocument(
                 JSON.createObjectBuilder(details).remove(KEY_FIELD).add("reason", reason).build()))
-        .withIdempotencyKey(List.of(details.getString(KEY_FIELD, approvalId)));
+        .withKey(keyOr(approvalId));
   }
 
   MarkOrderPaid toManualPayment(String operator) {

@@ -6,7 +6,7 @@ import java.time.Duration;
 import org.justonce.application.job.JobSchedule;
 import org.justonce.platform.StoredInstant;
 
-/** The periodic job that ends the requests whose orders have changed or ended. */
+/** The periodic job that ends the requests whose orders or payments have changed. */
 @ApplicationScoped
 class OutdatedApprovals {
 
@@ -20,7 +20,7 @@ class OutdatedApprovals {
         INTERVAL,
         "Ending of outdated approval requests",
         () ->
-            store.findWaitingWithPlan(StoredInstant.now().minus(INTERVAL), MAX_REQUESTS).stream()
+            store.findWaitingBefore(StoredInstant.now().minus(INTERVAL), MAX_REQUESTS).stream()
                 .map(Approval::id)
                 .toList(),
         approvals::endIfOutdated);

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BiPredicate;
 import org.justonce.admin.approval.Approval;
 import org.justonce.admin.approval.ApprovalStore;
 import org.justonce.admin.approval.Approvals;
@@ -18,7 +17,6 @@ import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.PageUrls;
 import org.justonce.console.page.ReasonForm;
 import org.justonce.order.OrderView;
-import org.justonce.order.plan.OrderEffect;
 import org.justonce.order.query.OrderQueries;
 import org.justonce.order.query.PaymentQueries;
 import org.justonce.payment.receipt.Receipt;
@@ -68,36 +66,6 @@ public class ApprovalPage extends ReasonForm {
   /** Returns the request's order, or null if it has none. */
   public OrderView getOrder() {
     return order;
-  }
-
-  /** Whether the waiting request pays an order that lacks less now than when it was made. */
-  public boolean isPaidSinceRequest() {
-    return hasChangedOrder(
-        (effect, current) ->
-            effect.amountMinor() > 0
-                && current.dueMinor() + current.owedMinor() < effect.outstandingMinor());
-  }
-
-  /** Whether more of an order is refunded or disputed now than when the request was made. */
-  public boolean isReversedSinceRequest() {
-    return hasChangedOrder(
-        (effect, current) -> {
-          boolean isRefund = approval.request().kind() == MoneyRequest.Kind.REFUND;
-          long pendingMinor = isRefund ? orders.pendingRefundMinor(effect.orderId()) : 0;
-          return current.refundedMinor() + current.disputedMinor() + pendingMinor
-              > effect.reversedMinor();
-        });
-  }
-
-  private boolean hasChangedOrder(BiPredicate<OrderEffect, OrderView> hasChanged) {
-    return isWaiting()
-        && approval.effects().stream()
-            .anyMatch(
-                effect ->
-                    orders
-                        .find(TenantScope.ALL, effect.orderId())
-                        .filter(current -> hasChanged.test(effect, current))
-                        .isPresent());
   }
 
   /** Returns the approval request, or null if it does not exist. */

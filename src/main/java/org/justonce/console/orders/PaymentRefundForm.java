@@ -4,11 +4,14 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.Map;
+import java.util.UUID;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.PageUrls;
 import org.justonce.payment.Decision;
 import org.justonce.provider.PaymentProviders;
+import org.justonce.refund.RefundKey;
 import org.justonce.refund.RefundResult;
+import org.justonce.security.CurrentCaller;
 
 /** The console form that asks the provider to refund an unapplied payment, which pays no order. */
 @Named("paymentRefund")
@@ -18,6 +21,9 @@ public class PaymentRefundForm {
   @Inject private PaymentPage paymentPage;
   @Inject private PaymentProviders providers;
   @Inject private MoneyForms moneyForms;
+
+  /** Identifies the rendered form, so that repeated submissions request only one refund. */
+  private String formId = "console-" + UUID.randomUUID();
 
   /** Whether the payment is ours and unapplied, with complete data and a configured provider. */
   public boolean isPossible() {
@@ -33,9 +39,13 @@ public class PaymentRefundForm {
       return null;
     }
     Decision decision = new Decision(ConsolePage.operatorName(), paymentPage.getReason());
+    RefundKey key =
+        formId == null || formId.isBlank()
+            ? null
+            : new RefundKey(CurrentCaller.get().keyScope(), formId);
     return moneyForms.submit(
         Map.of(),
-        commands -> commands.refundUnapplied(paymentPage.getId(), decision),
+        commands -> commands.refundUnapplied(paymentPage.getId(), decision, key),
         this::showResult);
   }
 
@@ -47,5 +57,13 @@ public class PaymentRefundForm {
           case RefundResult.Refused refused -> throw MoneyForms.rejection(refused);
         });
     return ConsolePage.redirectTo(PageUrls.of("payment", "id", paymentPage.getId()));
+  }
+
+  public String getFormId() {
+    return formId;
+  }
+
+  public void setFormId(String formId) {
+    this.formId = formId;
   }
 }

@@ -71,24 +71,4 @@ public record OrderEffect(
   public OrderEffect withWriteOff(long minor) {
     return new OrderEffect(orderId, tenant, outstandingMinor, reversedMinor, amountMinor, minor);
   }
-
-  /** The amount by which the order gets more than it lacks. */
-  public long overpaymentMinor() {
-    return Math.max(0, amountMinor - outstandingMinor);
-  }
-
-  /**
-   * Whether an approval of this effect covers the current one, although the order's balance may
-   * have changed. A payment that settles an order is not covered once just that amount has arrived.
-   */
-  public boolean covers(OrderEffect current) {
-    boolean settlesWithSmallerWriteOff =
-        amountMinor > 0
-            && current.writeOffMinor < writeOffMinor
-            && outstandingMinor - current.outstandingMinor != amountMinor;
-    return orderId.equals(current.orderId)
-        && amountMinor == current.amountMinor
-        && current.overpaymentMinor() <= overpaymentMinor()
-        && (writeOffMinor == current.writeOffMinor || settlesWithSmallerWriteOff);
-  }
 }

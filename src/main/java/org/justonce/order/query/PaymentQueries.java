@@ -10,6 +10,7 @@ import org.justonce.payment.Payment;
 import org.justonce.payment.PaymentFact;
 import org.justonce.payment.PaymentStore;
 import org.justonce.payment.PaymentView;
+import org.justonce.payment.receipt.OrderReceipts;
 import org.justonce.payment.receipt.Receipt;
 import org.justonce.payment.receipt.ReceiptStore;
 import org.justonce.platform.Database;
@@ -46,6 +47,12 @@ public class PaymentQueries {
   /** Returns the receipt of a refund or dispute; empty if either is unknown. */
   public Optional<Receipt> receiptOfReversal(String reversalId) {
     return receipts.paymentOfReversal(reversalId).flatMap(this::receiptOf);
+  }
+
+  /** Returns the payments that pay an order, each with its receipt. */
+  public List<OrderReceipts.Allocation> allocationsOf(String orderId) {
+    database.connect();
+    return receipts.ofOrder(orderId).allocations();
   }
 
   /** Returns the payment with the provider's raw event, as far as the caller may see them. */

@@ -32,6 +32,7 @@ import org.justonce.platform.CallerTenant;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.KeyHeader;
 import org.justonce.refund.Refund;
+import org.justonce.refund.RefundKey;
 import org.justonce.refund.RefundOrder;
 import org.justonce.refund.RefundResult;
 import org.justonce.refund.RefundView;
@@ -60,7 +61,7 @@ public class RefundResource {
 
   /**
    * 201 with the refund, which is sent to the provider after commit; 200 when a refund with this
-   * reference was requested before; 404, 409, 422 when nothing was changed.
+   * key or reference was requested before; 400, 404, 409, 422 when nothing was changed.
    */
   @POST
   @Idempotent
@@ -69,7 +70,8 @@ public class RefundResource {
     String tenant = CallerTenant.require(request);
     approvalThresholds.rejectOperatorsIfEnabled();
     RefundOrder command =
-        RefundOrder.read(body).withIdempotencyKey(idempotencyKeyHeader.fields(request));
+        RefundOrder.read(body)
+            .withKey(RefundKey.ofHeader(tenant, idempotencyKeyHeader.fields(request)));
     RefundResult result =
         refunds.request(TenantScope.of(tenant), orderId, command, Arrival.byApi());
     if (result instanceof RefundResult.Accepted accepted) {

@@ -9,7 +9,7 @@ import org.justonce.order.id.OrderIds;
 import org.justonce.payment.receipt.Refundable;
 import org.justonce.payment.receipt.ReportedRefund;
 import org.justonce.payment.reversal.RefundStatus;
-import org.justonce.platform.Identifiers;
+import org.justonce.refund.RefundKey;
 import org.justonce.refund.RefundOrder;
 
 /**
@@ -21,22 +21,27 @@ public final class RefundIds {
   private RefundIds() {}
 
   /**
-   * Derives the id from the shop's refund reference or else the idempotency key; random if neither.
+   * Derives the id from the shop's refund reference or else the idempotency key.
    *
-   * @param usedIds the ids of the order's refunds, to skip when an expired key is used again
+   * @param usedIds the ids of the order's refunds, to skip when another caller has an equal key
    */
   public static String of(String orderId, RefundOrder command, List<String> usedIds) {
     // After a restore, another attempt of the order may be the one that is paid.
-    String firstId = OrderIds.firstAttempt(orderId);
-    if (command.reference() != null) {
-      return hashToUuid(firstId, "reference", command.reference());
-    }
-    return command.idempotencyKey() == null
-        ? Identifiers.next()
-        : firstUnused(
-            hashToUuid(
-                firstId, "key", command.idempotencyKey(), String.valueOf(command.amountMinor())),
-            usedIds);
+    return command.reference() == null
+        ? firstUnused(ofKey(orderId, command.key(), command.amountMinor()), usedIds)
+        : hashToUuid(OrderIds.firstAttempt(orderId), "reference", command.reference());
+  }
+
+  /** Those of the used ids that requests with this key and amount, and no reference, have got. */
+  static List<String> usedBy(
+      String orderId, RefundKey key, long amountMinor, List<String> usedIds) {
+    return Stream.iterate(ofKey(orderId, key, amountMinor), usedIds::contains, RefundIds::next)
+        .toList();
+  }
+
+  private static String ofKey(String orderId, RefundKey key, long amountMinor) {
+    return hashToUuid(
+        OrderIds.firstAttempt(orderId), "key", key.value(), String.valueOf(amountMinor));
   }
 
   /**
@@ -62,7 +67,11 @@ public final class RefundIds {
   }
 
   private static String firstUnused(String id, List<String> used) {
-    return used.contains(id) ? firstUnused(hashToUuid(id, "again"), used) : id;
+    return used.contains(id) ? firstUnused(next(id), used) : id;
+  }
+
+  private static String next(String id) {
+    return hashToUuid(id, "again");
   }
 
   private static String hashToUuid(String... names) {

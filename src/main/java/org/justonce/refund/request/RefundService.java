@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -19,6 +20,7 @@ import org.justonce.application.paging.TimeSlice;
 import org.justonce.catalogue.Catalogue;
 import org.justonce.catalogue.MoveStock;
 import org.justonce.catalogue.MovementResult;
+import org.justonce.idempotency.IdempotencyProblem;
 import org.justonce.order.DuplicateRequest;
 import org.justonce.order.HistoryNote;
 import org.justonce.order.Order;
@@ -47,6 +49,7 @@ import org.justonce.platform.Database;
 import org.justonce.platform.Outcome;
 import org.justonce.platform.ProblemException;
 import org.justonce.refund.Refund;
+import org.justonce.refund.RefundKey;
 import org.justonce.refund.RefundOrder;
 import org.justonce.refund.RefundPart;
 import org.justonce.refund.RefundResult;
@@ -113,9 +116,12 @@ public class RefundService {
    * comes from the named payment, or otherwise {@linkplain RefundPart#allocate from as few payments
    * as needed}.
    *
-   * <p>Rejected: 404 {@code order-not-found}, {@code payment-not-found}; 409 {@code
-   * order-state-conflict} unless the order is paid, {@code refund-reference-used}; 422 {@code
-   * refund-too-high}, {@code return-too-high}. Transaction: required.
+   * <p>A request with the key or the reference of an earlier one gets that refund.
+   *
+   * <p>Rejected: 400 {@code idempotency-key-missing}; 404 {@code order-not-found}, {@code
+   * payment-not-found}; 409 {@code order-state-conflict} unless the order is paid, {@code
+   * refund-reference-used}, {@code idempotency-key-reused}; 422 {@code refund-too-high}, {@code
+   * return-too-high}. Transaction: required.
    *
    * @param tenant who must own the order
    * @throws ProblemException 422 when the stock would exceed its limit; nothing is recorded
@@ -128,6 +134,12 @@ public class RefundService {
   /** Plans {@link #request}. Transaction: the caller's. */
   public Plan<RefundResult> plan(
       TenantScope tenant, String orderId, RefundOrder command, Arrival arrival) {
+    if (command.key() == null && command.reference() == null) {
+      return RefundResult.rejected(
+          new Refusal(
+              IdempotencyProblem.KEY_MISSING,
+              "A refund needs an Idempotency-Key header or a 'reference', so that a retry does not refund again."));
+    }
     database.connect();
     reservations.lockProducts(command.returnLines());
     Order order = orders.lock(tenant, orderId).orElse(null);
@@ -135,15 +147,46 @@ public class RefundService {
       return RefundResult.rejected(OrderProblem.notFound(orderId));
     }
     Map<String, LockedReceipt> locked = locks.lockReceiptsOf(order);
+    List<Refund> earlier = refunds.ofOrder(order.id());
+    if (command.key() == null) {
+      return planLocked(order, locked, earlier, command, arrival);
+    }
+    return KeyedRequest.ofOrder(order.id(), command)
+        .plan(
+            refunds,
+            first -> repeated(partsOf(first, earlier)),
+            () -> planLocked(order, locked, earlier, command, arrival));
+  }
+
+  private Plan<RefundResult> planLocked(
+      Order order,
+      Map<String, LockedReceipt> locked,
+      List<Refund> earlier,
+      RefundOrder command,
+      Arrival arrival) {
     OrderReceipts receipts =
         receiptStore.ofOrder(
             order.id(),
             locked.values().stream().map(LockedReceipt::current).toArray(Receipt[]::new));
-    List<Refund> earlier = refunds.ofOrder(order.id());
+    Optional<Refund> sameKey =
+        earlier.stream()
+            .filter(other -> hasIdOfKey(other, earlier, command.key(), arrival.actor()))
+            .findFirst();
+    if (sameKey.isPresent()) {
+      List<Refund> parts = partsOf(sameKey.get(), earlier);
+      return command.reference() == null
+              && Objects.equals(command.reason(), sameKey.get().view().reason())
+              && isRepeat(parts, receipts, command)
+          ? repeated(parts)
+          : RefundResult.rejected(RefundKey.REUSED);
+    }
     Optional<Refund> sameReference =
         earlier.stream().filter(other -> other.hasReferenceOf(command)).findFirst();
     if (sameReference.isPresent()) {
-      return planRepeat(sameReference.get(), earlier, receipts, command);
+      List<Refund> parts = partsOf(sameReference.get(), earlier);
+      return isRepeat(parts, receipts, command)
+          ? repeated(parts)
+          : RefundResult.rejected(referenceConflict(sameReference.get().id()));
     }
     Optional<Refusal> rejection =
         order.refusalToRefund().or(() -> checkReturnLines(order, earlier, command));
@@ -183,22 +226,45 @@ public class RefundService {
         });
   }
 
-  private Plan<RefundResult> planRepeat(
-      Refund first, List<Refund> all, OrderReceipts receipts, RefundOrder command) {
-    List<Refund> parts =
-        Stream.concat(Stream.of(first), all.stream().filter(other -> other.isPartOf(first)))
-            .toList();
+  /**
+   * Whether this caller's key has made the refund. Releases up to 1.3.0 did not store the key, so
+   * only the derived id tells.
+   *
+   * @param operator null for the order's tenant
+   */
+  private static boolean hasIdOfKey(
+      Refund refund, List<Refund> all, RefundKey key, String operator) {
+    return key != null
+        && Objects.equals(operator, refund.view().requestedBy())
+        && RefundIds.usedBy(
+                refund.orderId(),
+                key,
+                totalMinor(partsOf(refund, all)),
+                all.stream().map(Refund::id).toList())
+            .contains(refund.id());
+  }
+
+  private static List<Refund> partsOf(Refund first, List<Refund> all) {
+    return Stream.concat(Stream.of(first), all.stream().filter(other -> other.isPartOf(first)))
+        .toList();
+  }
+
+  private static long totalMinor(List<Refund> parts) {
+    return parts.stream().mapToLong(Refund::amountMinor).sum();
+  }
+
+  private static boolean isRepeat(List<Refund> parts, OrderReceipts receipts, RefundOrder command) {
+    Refund first = parts.getFirst();
     boolean isSamePayment =
         command.paymentId() == null
             || command.amountMinor() == 0
             || command
                 .paymentId()
                 .equals(receipts.partOfRequest(first.id()).orElse(first.paymentId()));
-    if (!isSamePayment
-        || !first.hasLinesOf(command)
-        || parts.stream().mapToLong(Refund::amountMinor).sum() != command.amountMinor()) {
-      return RefundResult.rejected(referenceConflict(first.id()));
-    }
+    return isSamePayment && first.hasLinesOf(command) && totalMinor(parts) == command.amountMinor();
+  }
+
+  private Plan<RefundResult> repeated(List<Refund> parts) {
     return Plan.repeated(
         () -> {
           outcomeMetrics.fire(DuplicateRequest.REFUND_ALREADY_REQUESTED);

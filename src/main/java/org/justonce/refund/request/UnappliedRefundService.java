@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.justonce.application.Refusal;
+import org.justonce.idempotency.IdempotencyProblem;
 import org.justonce.order.OrderStore;
 import org.justonce.order.ProviderWorkDue;
 import org.justonce.order.ReceiptLocks;
@@ -22,6 +23,7 @@ import org.justonce.payment.receipt.RequestedRefund;
 import org.justonce.payment.reversal.RefundStatus;
 import org.justonce.platform.NodeSingleton;
 import org.justonce.refund.Refund;
+import org.justonce.refund.RefundKey;
 import org.justonce.refund.RefundOrder;
 import org.justonce.refund.RefundPart;
 import org.justonce.refund.RefundResult;
@@ -40,17 +42,32 @@ public record UnappliedRefundService(
   public UnappliedRefundService {}
 
   /**
-   * Plans a refund of all that is left of an unapplied payment. A repeated request gets that
-   * refund, unless it has failed. The whole payment counts towards the approval threshold, since
-   * winning a dispute makes more of it refundable.
+   * Plans a refund of all that is left of an unapplied payment. A retry gets its key's refund. So
+   * does a request with a new key, unless that refund has failed or more is left. The whole payment
+   * counts towards the approval threshold, since winning a dispute makes more of it refundable.
    *
-   * <p>Rejected: 404 {@code payment-not-found}; 409 {@code payment-state-conflict}.
+   * <p>Rejected: 400 {@code idempotency-key-missing} if the key is null; 404 {@code
+   * payment-not-found}; 409 {@code payment-state-conflict}, {@code idempotency-key-reused}.
    */
-  public Plan<RefundResult> plan(String paymentId, Decision decision) {
+  public Plan<RefundResult> plan(String paymentId, Decision decision, RefundKey key) {
+    if (key == null) {
+      return RefundResult.rejected(
+          new Refusal(
+              IdempotencyProblem.KEY_MISSING,
+              "A refund needs an Idempotency-Key header, so that a retry does not refund again."));
+    }
     LockedReceipt locked = locks.lock(paymentId, null).orElse(null);
     if (locked == null) {
       return RefundResult.rejected(PaymentProblem.notFound(paymentId));
     }
+    return KeyedRequest.ofPayment(locked.payment(paymentId).id(), decision.note(), key)
+        .plan(
+            refunds,
+            refund -> Plan.repeated(() -> new RefundResult.Repeated(refund)),
+            () -> planLocked(locked, paymentId, decision));
+  }
+
+  private Plan<RefundResult> planLocked(LockedReceipt locked, String paymentId, Decision decision) {
     Payment payment = locked.payment(paymentId);
     if (!payment.isReadable() || payment.isOfOtherApplication()) {
       return conflict(

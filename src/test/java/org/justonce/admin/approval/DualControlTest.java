@@ -20,6 +20,7 @@ import org.justonce.admin.MarkOrderPaid;
 import org.justonce.admin.ResolvePayment;
 import org.justonce.application.TenantScope;
 import org.justonce.order.TestedOrders;
+import org.justonce.order.UngatedCommands;
 import org.justonce.payment.AmountRule;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Decision;
@@ -114,7 +115,7 @@ class DualControlTest {
   @Test
   void concurrentRequestsAndApprovalsRefundOnceAndAuditBothPeople() {
     receivePaymentAndGetId(2000);
-    List<Optional<String>> requests = threads.race(4, () -> refund(600, null));
+    List<Optional<String>> requests = threads.race(4, () -> refund(600, "R-1"));
     assertThat(Set.copyOf(requests)).hasSize(1);
     assertThat(refundAmounts()).isEmpty();
 
@@ -216,7 +217,10 @@ class DualControlTest {
                     new MarkOrderPaid(bankPayment(2000), AmountRule.MUST_FIT, DECISION))));
     String unappliedId = receivePaymentAndGetId(1999);
 
-    approve(BEN, submitForApprovalId(() -> dualControl.refundUnapplied(unappliedId, DECISION)));
+    approve(
+        BEN,
+        submitForApprovalId(
+            () -> dualControl.refundUnapplied(unappliedId, DECISION, UngatedCommands.newKey())));
 
     assertThat(shop.orderJson(order).getInt("paidMinor")).isEqualTo(2000);
     assertThat(shop.queryStrings("SELECT asked_by FROM refund WHERE amount_minor = 1999"))
@@ -243,19 +247,5 @@ class DualControlTest {
                         DECISION))));
 
     assertThat(shop.orderJson(order).getString("status")).isEqualTo("PAID");
-  }
-
-  @Test
-  void aRefundByAnotherPersonOrForAnotherReasonIsANewRequest() {
-    receivePaymentAndGetId(2000);
-    RefundOrder same = new RefundOrder(600, "goodwill", null, List.of());
-    RefundOrder other = new RefundOrder(600, "second parcel", null, List.of());
-
-    assertThat(
-            List.of(
-                refund(600, null),
-                submitForApprovalId(() -> dualControl.refund(order, other)),
-                runAs(BEN, () -> dualControl.refund(order, same)).approval().map(Approval::id)))
-        .doesNotHaveDuplicates();
   }
 }

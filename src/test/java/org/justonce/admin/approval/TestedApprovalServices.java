@@ -22,17 +22,6 @@ public record TestedApprovalServices(
       OnDemandLookups providerLookups,
       String threshold,
       String dailyLimit) {
-    return of(orderServices, providers, providerLookups, threshold, dailyLimit, false);
-  }
-
-  /** Wires the services with a value for {@code justonce.approval.strict}. */
-  public static TestedApprovalServices of(
-      TestedOrders orderServices,
-      PaymentProviders providers,
-      OnDemandLookups providerLookups,
-      String threshold,
-      String dailyLimit,
-      boolean isStrict) {
     Transactions transactions = orderServices.transactions;
     ApprovalStore store =
         transactions.proxyOf(ApprovalStore.class, new ApprovalStore(transactions.database));
@@ -47,8 +36,7 @@ public record TestedApprovalServices(
                 TestedAudit.on(transactions),
                 transactions.database,
                 orderServices.queries,
-                orderServices.paymentQueries,
-                isStrict));
+                orderServices.paymentQueries));
     MoneyActions actions =
         new MoneyActions(
             orderServices.corrections,

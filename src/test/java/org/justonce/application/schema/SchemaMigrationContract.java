@@ -35,6 +35,7 @@ abstract class SchemaMigrationContract {
           "closed_message",
           "approval",
           "approval_plan",
+          "refund_key",
           "customer_order",
           "event_resend",
           "payment_authorization",

@@ -24,6 +24,7 @@ class StoredAmountsTest {
                 null,
                 List.of(),
                 true,
+                null,
                 "a",
                 "a",
                 Instant.EPOCH,

@@ -152,7 +152,8 @@ class StagingCopyIT {
             .getString("providerPaymentId"));
     await().until(() -> shop.statusOf(pending.refund()).equals("PAID"));
     stripe.api.injectFaults(call -> Fault.ERROR_BEFORE_EFFECT);
-    post(shop, pending.refund(), "refunds", "{\"amountMinor\":30}").assertStatus(201);
+    post(shop, pending.refund(), "refunds", "{\"amountMinor\":30,\"reference\":\"R-1\"}")
+        .assertStatus(201);
     post(shop, pending.capture(), "capture", "{}").assertStatus(202);
     shop.cancel(pending.release()).send().assertStatus(200);
     await("a heartbeat").until(() -> app.rows().count("SELECT beat FROM heartbeat") > 0);

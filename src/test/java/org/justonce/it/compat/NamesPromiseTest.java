@@ -46,6 +46,7 @@ class NamesPromiseTest {
   /** The released names that this version removes on purpose, as the upgrade page says. */
   private static final Set<String> REMOVED_NAMES =
       Set.of(
+          "justonce.approval.strict",
           "justonce.idempotency.compatibility",
           "justonce.outbox.async-factory",
           "justonce.outbox.senders");

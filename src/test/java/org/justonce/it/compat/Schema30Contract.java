@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import jakarta.json.JsonObject;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.UUID;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.justonce.application.WebhookSignature;
@@ -42,7 +43,9 @@ abstract class Schema30Contract extends ReleasedDataContract {
   }
 
   private Answer refund(String orderName, String body) {
-    return shop.post(Schema30Writer.refundsPath(recordedValues.getString(orderName)), body).send();
+    return shop.post(Schema30Writer.refundsPath(recordedValues.getString(orderName)), body)
+        .key(UUID.randomUUID().toString())
+        .send();
   }
 
   private JsonObject refundOf(String orderName) {

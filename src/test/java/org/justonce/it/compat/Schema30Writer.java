@@ -127,7 +127,10 @@ final class Schema30Writer {
   /** Requests a refund that the provider receives but never responds to. */
   void leaveARefundUnanswered(Api client, KeyedProvider silentProvider) {
     Set<String> before = silentProvider.refundIds();
-    client.post(refundsPath(orderForUnansweredRefund), "{\"amountMinor\":200}").send();
+    client
+        .post(refundsPath(orderForUnansweredRefund), "{\"amountMinor\":200}")
+        .key("unanswered")
+        .send();
     await("a provider call").until(() -> silentProvider.refundIds().size() > before.size());
     silentProvider.refundIds().stream()
         .filter(id -> !before.contains(id))

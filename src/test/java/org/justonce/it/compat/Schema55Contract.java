@@ -8,6 +8,7 @@ import static org.justonce.it.compat.UpgradeStubs.BANK_PROVIDER;
 import jakarta.json.JsonObject;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -51,7 +52,11 @@ abstract class Schema55Contract extends Schema55HoldsContract {
   }
 
   private String postAs(String apiKey, String path, String body) {
-    return new Api(server, apiKey).post(path, json(body)).send().summary();
+    return new Api(server, apiKey)
+        .post(path, json(body))
+        .key(UUID.randomUUID().toString())
+        .send()
+        .summary();
   }
 
   /** Returns the states, by order, that a full refund leaves only in a later release's data. */

@@ -98,9 +98,9 @@ class SingleSignOnIT {
       assertThat(browser.openConfirmation("Refund")).contains("€500.00", "cannot be undone.");
       browser.press("Back");
       browser.awaitConfirmationClosed();
-      browser.type("Amount", "9000");
+      browser.type("Amount", "8000");
       assertThat(browser.openConfirmation("Refund"))
-          .contains("€9,000.00", "only requests their approval")
+          .contains("€8,000.00", "only requests their approval")
           .doesNotContain("undone");
       browser.press("Request approval");
       browser.awaitText("Approval requested: this amount needs a second person");
@@ -127,26 +127,29 @@ class SingleSignOnIT {
       browser.awaitText("approved and carried out");
       browser.open("index.xhtml");
       browser.awaitText("1 refund needs manual action");
-      browser.follow("1 approval request");
-      browser.follow("Refund");
-      browser.awaitText("of €9,000.00 is pending on this order, by sam");
+      browser.open("order.xhtml?id=" + order);
+      browser.type("Amount", "600");
+      browser.type("Reason", "late");
+      browser.pressAndRequestApproval("Refund");
+      browser.awaitText("of €8,000.00 is pending on this order, by sam");
       browser.follow("A refund");
       browser.type("Reason", "transferred");
       browser.pressAndRequestApproval("Mark as succeeded");
       browser.awaitText("Approval requested: this amount needs a second person");
       browser.assertAccessibleAndResponsive("ending-a-refund");
       browser.open("order.xhtml?id=" + order);
-      browser.awaitText("Refund · €9,000.00 · requested by sam · decided by fiona");
+      browser.awaitText("Refund · €8,000.00 · requested by sam · decided by fiona");
       browser.screenshot("approved-order");
 
       assertThatAMoveShowsItsEffectsForApproval(browser);
       assertThatTheApproverOfASplitSeesEachOrderAndWriteOff(browser);
+      assertThatARefundAtTheProviderEndsARequest(browser);
       browser.press("Log out");
       browser.press("Sign out");
       browser.awaitText("Log in with single sign-on");
     }
 
-    assertThat(app.rows().run("SELECT amount_minor FROM refund")).containsExactly("900000");
+    assertThat(app.rows().run("SELECT amount_minor FROM refund")).containsExactly("800000");
     assertThat(app.rows().run("SELECT actor || ' ' || action FROM audit_entry"))
         .contains(
             "sam LOGGED_IN",
@@ -175,24 +178,6 @@ class SingleSignOnIT {
     browser.awaitText("Approval requested");
     assertThat(browser.text())
         .containsSubsequence("Move a payment", "Loses\n€9,000.00", "Gets\n€9,000.00");
-    assertThat(browser.text()).doesNotContain("Money has been booked");
-    shop.pay(Settlement.of(target).withAmount(100).withReference("instalment")).send();
-    String approvalPage =
-        "approval.xhtml?id="
-            + app.rows()
-                .run(
-                    "SELECT id FROM approval WHERE order_id IN ('%s', '%s')"
-                        .formatted(paid, target))
-                .get(0);
-    browser.open(approvalPage);
-    browser.awaitText("Money has been booked on an order since this was requested");
-    assertThat(browser.text()).doesNotContain("refunded or disputed since");
-    String refund =
-        """
-        {"type":"payment.refunded","data":{"providerRef":"instalment","refundRef":"by-staff","amountMinor":50,"currency":"EUR"}}""";
-    app.webhooks().deliver("by-staff", refund).send().assertStatus(200);
-    browser.open(approvalPage);
-    browser.awaitText("Money of an order has been refunded or disputed since this was requested");
     browser.assertAccessibleAndResponsive("effects");
   }
 
@@ -227,6 +212,28 @@ class SingleSignOnIT {
     browser.awaitConfirmation().click();
     browser.awaitText("approved and carried out");
     assertThat(shop.statusOf(second)).isEqualTo("PAID");
+  }
+
+  private void assertThatARefundAtTheProviderEndsARequest(Browser browser) {
+    String order = invoiceRequest(shop).send().orderId();
+    shop.pay(Settlement.of(order).withAmount(900_000).withReference("by-card")).send();
+    JsonObject request =
+        newFinanceClient()
+            .post(
+                Api.ADMIN_ORDERS + "/" + order + "/refunds",
+                "{\"amountMinor\":60000,\"reason\":\"late\",\"reference\":\"R-1\"}")
+            .send()
+            .assertStatus(202)
+            .json();
+    browser.open("approval.xhtml?id=" + request.getString("id"));
+    String refund =
+        """
+        {"type":"payment.refunded","data":{"providerRef":"by-card","refundRef":"by-staff","amountMinor":60000,"currency":"EUR"}}""";
+    app.webhooks().deliver("by-staff", refund).send().assertStatus(200);
+
+    browser.press("Approve");
+
+    browser.awaitText("The order's balance has changed since it was requested.");
   }
 
   private Api newFinanceClient() {

@@ -58,7 +58,7 @@ class AuthorizationIT {
           "/api/v1/orders/{id}/payment-requests",
           Api.paymentRequestBody("test-pay"),
           "/api/v1/orders/{id}/refunds",
-          "{\"amountMinor\":1}",
+          "{\"amountMinor\":1,\"reference\":\"R-1\"}",
           "/api/v1/webhook-endpoints",
           "{}",
           "/api/v1/webhook-endpoints/{id}",

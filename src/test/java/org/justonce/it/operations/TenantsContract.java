@@ -70,6 +70,7 @@ abstract class TenantsContract {
     api.pay(paid).send();
     String refund =
         api.post(Api.ORDERS + "/" + paid.orderId() + "/refunds", "{\"amountMinor\":7}")
+            .key(paid.orderId())
             .send()
             .json()
             .getString("id");

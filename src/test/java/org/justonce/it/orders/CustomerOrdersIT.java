@@ -116,7 +116,7 @@ class CustomerOrdersIT {
 
     nameProduct("Cup");
     String oneMug = "{\"amountMinor\":0,\"returnLines\":[{\"sku\":\"%s\",\"quantity\":1}]}";
-    site.acme().post(path + "/refunds", oneMug.formatted(sku)).send().assertStatus(201);
+    site.acme().post(path + "/refunds", oneMug.formatted(sku)).key(sku).send().assertStatus(201);
 
     Answer poll = site.acme().get(path).header("If-None-Match", paidTag).send().assertStatus(200);
     JsonObject line = poll.json().getJsonArray("lines").getJsonObject(0);

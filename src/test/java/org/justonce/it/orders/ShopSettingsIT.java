@@ -48,7 +48,6 @@ class ShopSettingsIT {
             .with("justonce.order.searchable-metadata", "customer")
             .with("justonce.time-zone", "Europe/Berlin")
             .with("justonce.approval.thresholds", "500 EUR")
-            .with("justonce.approval.strict", "true")
             .with(provider + ".url", bed.provider().url())
             .with(provider + ".key-length", "40")
             .with(provider + ".tenants", "acme");
@@ -112,7 +111,7 @@ class ShopSettingsIT {
   }
 
   @Test
-  void aStrictApprovalFailsAfterAnotherPaymentAlthoughItsOwnStillFits() {
+  void anApprovalFailsAfterAnotherPaymentAlthoughItsOwnStillFits() {
     String order = place(app.acme(), INVOICE_LINE, "'partialPayments':true,").orderId();
     Settlement payment = new Settlement("bank", randomId(), order, 60_000, "EUR");
     Answer request = newFinanceUser().markPaid(payment).send().assertStatus(202);

@@ -72,6 +72,7 @@ abstract class PaymentReversalContract {
 
   private Answer refund(long amountMinor) {
     return shop.post(Api.ORDERS + "/" + order + "/refunds", "{\"amountMinor\":" + amountMinor + "}")
+        .key(UUID.randomUUID().toString())
         .send();
   }
 

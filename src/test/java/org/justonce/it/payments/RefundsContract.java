@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.idempotency.RecordId;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.Call;
@@ -66,8 +67,13 @@ abstract class RefundsContract {
     return "{\"amountMinor\":" + minor + "}";
   }
 
+  /** A refund under a new key. */
   private Call refund(Api caller, String body) {
-    return caller.post(Api.ORDERS + "/" + order + REFUNDS, body);
+    return refund(caller, body, UUID.randomUUID().toString());
+  }
+
+  private Call refund(Api caller, String body, String key) {
+    return caller.post(Api.ORDERS + "/" + order + REFUNDS, body).key(key);
   }
 
   private JsonObject firstRefund() {
@@ -100,8 +106,8 @@ abstract class RefundsContract {
   @Test
   void aRefundIsMadeOnceAtTheProvider() {
     String body = "{\"amountMinor\":30,\"reason\":\"too small\"}";
-    Answer first = refund(nodes.get(0), body).key(id).send();
-    Answer replay = refund(nodes.get(nodes.size() - 1), body).key(id).send();
+    Answer first = refund(nodes.get(0), body, id).send();
+    Answer replay = refund(nodes.get(nodes.size() - 1), body, id).send();
     assertThat(first.status()).as(first.text()).isEqualTo(201);
     assertThat(replay.isReplay()).isTrue();
     assertThat(replay.text()).isEqualTo(first.text());
@@ -123,10 +129,55 @@ abstract class RefundsContract {
   }
 
   @Test
+  void aRefundWithNeitherKeyNorReferenceIsRejected() {
+    String body = "{\"amountMinor\":30,\"reason\":\"late\"}";
+    String ofOrder = "/" + order + REFUNDS;
+    Api operator = app.as(Api.OPERATOR);
+    String payment = app.rows().run("SELECT id FROM payment WHERE order_id = ?", order).get(0);
+
+    assertThat(
+            List.of(
+                shop.post(Api.ORDERS + ofOrder, body),
+                operator.post(Api.ADMIN_ORDERS + ofOrder, body),
+                operator.post(
+                    Api.ADMIN_PAYMENTS + "/" + payment + REFUNDS, "{\"reason\":\"late\"}")))
+        .map(Call::send)
+        .allSatisfy(
+            response -> {
+              assertThat(response.summary()).isEqualTo("400 idempotency-key-missing");
+              assertThat(response.json().getString("detail")).contains("Idempotency-Key");
+            });
+    assertThat(shop.get(Api.ORDERS + ofOrder).send().items()).isEmpty();
+  }
+
+  @Test
+  void aRetryAfterAnOperatorHasExpiredItsKeyGetsTheSameRefund() {
+    String first = refund(shop, amountJson(30), id).send().assertStatus(201).json().getString("id");
+    expireKey();
+    // A node repeats a fresh response from memory for a moment.
+    Answer retry =
+        await()
+            .atMost(TIMEOUT)
+            .until(() -> refund(shop, amountJson(30), id).send(), response -> !response.isReplay());
+
+    assertThat(retry.assertStatus(200).json().getString("id")).isEqualTo(first);
+    awaitFirstRefund("DONE");
+    assertThat(shop.get(Api.ORDERS + "/" + order + REFUNDS).send().items()).hasSize(1);
+  }
+
+  private void expireKey() {
+    String record = Api.ADMIN + "/idempotency-records/" + new RecordId("acme", id).encode();
+    app.as(Api.OPERATOR)
+        .post(record + "/expiry", "{\"reason\":\"a test\"}")
+        .send()
+        .assertStatus(200);
+  }
+
+  @Test
   void aRepeatedReferenceDoesNotCreateASecondRefund() {
     String body = "{\"amountMinor\":30,\"reference\":\"R-1\"}";
-    Answer first = refund(shop, body).key(id).send();
-    Answer again = refund(shop, body).key(id + "-2").send();
+    Answer first = refund(shop, body, id).send();
+    Answer again = refund(shop, body, id + "-2").send();
     assertThat(List.of(first.status(), again.status())).containsExactly(201, 200);
     assertThat(again.json().getString("id")).isEqualTo(first.json().getString("id"));
     assertThat(refund(shop, body.replace("30", "31")).send().summary())
@@ -140,8 +191,7 @@ abstract class RefundsContract {
     long part = 2 * Api.PRICE / 5;
     List<CompletableFuture<Answer>> calls = new ArrayList<>();
     for (int i = 0; i < 12; i++) {
-      calls.add(
-          refund(nodes.get(i % nodes.size()), amountJson(part)).key(id + i).sendWhileBusyAsync());
+      calls.add(refund(nodes.get(i % nodes.size()), amountJson(part), id + i).sendWhileBusyAsync());
     }
     assertThat(calls)
         .extracting(call -> call.join().summary())
@@ -159,8 +209,8 @@ abstract class RefundsContract {
     long before = app.rows().pieces(sku);
     String body =
         "{\"amountMinor\":30,\"returnLines\":[{\"sku\":\"%s\",\"quantity\":1}]}".formatted(sku);
-    refund(shop, body).key(id).send();
-    refund(shop, body).key(id).send();
+    refund(shop, body, id).send();
+    refund(shop, body, id).send();
     assertThat(app.rows().pieces(sku)).isEqualTo(before + 1);
     assertThat(refund(shop, body.replace(":1}", ":2}")).send().summary())
         .isEqualTo("422 return-too-high");

@@ -116,6 +116,7 @@ class StripeIT {
 
   private JsonObject refund(String order, long amountMinor) {
     return shop.post(Api.ORDERS + "/" + order + "/refunds", "{\"amountMinor\":" + amountMinor + "}")
+        .key(UUID.randomUUID().toString())
         .send()
         .assertStatus(201)
         .json();
@@ -416,7 +417,12 @@ class StripeIT {
     Api operator = app.as(Api.OPERATOR);
 
     for (int status : List.of(201, 200)) {
-      assertThat(operator.post(payment + "/refunds", "{\"reason\":\"too little\"}").send().status())
+      assertThat(
+              operator
+                  .post(payment + "/refunds", "{\"reason\":\"too little\"}")
+                  .key(UUID.randomUUID().toString())
+                  .send()
+                  .status())
           .isEqualTo(status);
     }
 

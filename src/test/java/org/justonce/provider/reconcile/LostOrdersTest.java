@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.justonce.application.TenantScope;
+import org.justonce.order.UngatedCommands;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Decision;
 import org.justonce.payment.PaymentFact;
@@ -173,7 +174,7 @@ class LostOrdersTest extends LostOrderFixture {
         () ->
             shop.services
                 .unappliedRefunds
-                .plan(payment, new Decision("ops", "The order is lost."))
+                .plan(payment, new Decision("ops", "The order is lost."), UngatedCommands.newKey())
                 .execute());
 
     assertThat(status(place())).isEqualTo("INVENTORY_RESERVED");

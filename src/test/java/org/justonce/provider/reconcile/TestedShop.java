@@ -24,6 +24,7 @@ import org.justonce.messaging.TestedMessaging;
 import org.justonce.order.ChangeResult;
 import org.justonce.order.PlaceResult;
 import org.justonce.order.TestedOrders;
+import org.justonce.order.UngatedCommands;
 import org.justonce.order.command.CapturePayment;
 import org.justonce.order.command.PlaceOrder;
 import org.justonce.outbound.OutboundRequest;
@@ -57,6 +58,7 @@ import org.justonce.provider.inbound.SharedAccounts;
 import org.justonce.provider.stripe.StripeProtocol;
 import org.justonce.recovery.Recoveries;
 import org.justonce.recovery.Recovery;
+import org.justonce.refund.RefundKey;
 import org.justonce.refund.RefundOrder;
 import org.justonce.refund.RefundResult;
 import org.justonce.stripe.StripeApi;
@@ -96,6 +98,7 @@ public final class TestedShop implements AutoCloseable {
           "work_item",
           "approval",
           "approval_plan",
+          "refund_key",
           "audit_entry",
           "daily_stake",
           "journal_entry",
@@ -412,11 +415,19 @@ public final class TestedShop implements AutoCloseable {
         : Optional.empty();
   }
 
+  /** Requests a refund as the shop, under a new key if it has neither reference nor key. */
   public RefundResult refund(String order, long amountMinor, String reference, String key) {
+    RefundKey ofKeyless = reference == null ? UngatedCommands.newKey() : null;
     return services.refunds.request(
         TenantScope.of(TENANT),
         order,
-        new RefundOrder(amountMinor, null, reference, List.of(), null, key),
+        new RefundOrder(
+            amountMinor,
+            null,
+            reference,
+            List.of(),
+            null,
+            key == null ? ofKeyless : new RefundKey(TENANT, key)),
         Arrival.byApi());
   }
 

@@ -216,7 +216,9 @@ final class OperatorCommands {
 
   void refundUnapplied(PaymentView part) {
     execute(
-        "refunds", Books.describe(part), () -> dualControl.refundUnapplied(part.id(), DECISION));
+        "refunds",
+        Books.describe(part),
+        () -> dualControl.refundUnapplied(part.id(), DECISION, UngatedCommands.newKey()));
   }
 
   /** Marks a refund as made under the provider's reference, or as failed if that is null. */

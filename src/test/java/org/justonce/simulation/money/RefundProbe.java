@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.justonce.application.TenantScope;
 import org.justonce.order.TestedOrders;
+import org.justonce.order.UngatedCommands;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Decision;
 import org.justonce.payment.PaymentView;
@@ -62,7 +63,8 @@ final class RefundProbe {
             : services.refunds.request(
                 TenantScope.ALL,
                 part.orderId(),
-                new RefundOrder(amountMinor, null, null, List.of(), part.id(), null),
+                new RefundOrder(
+                    amountMinor, null, null, List.of(), part.id(), UngatedCommands.newKey()),
                 Arrival.byApi());
     // The next request must read the database, as it would in a transaction of its own.
     services.transactions.entityManager.flush();

@@ -13,6 +13,7 @@ import java.util.Set;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.PaymentView;
 import org.justonce.payment.reversal.RefundStatus;
+import org.justonce.refund.RefundKey;
 import org.justonce.refund.RefundOrder;
 import org.justonce.refund.RefundResult;
 import org.justonce.refund.RefundView;
@@ -77,7 +78,13 @@ final class RefundRequests {
 
   private RefundResult submit(ShopRequest request) {
     RefundOrder command =
-        new RefundOrder(request.amountMinor(), null, null, List.of(), null, request.key());
+        new RefundOrder(
+            request.amountMinor(),
+            null,
+            null,
+            List.of(),
+            null,
+            new RefundKey("shop", request.key()));
     state.log(
         "the shop refunds %d of %s under %s"
             .formatted(request.amountMinor(), request.order(), request.key()));
