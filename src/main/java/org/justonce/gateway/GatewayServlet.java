@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.justonce.application.transfer.ConnectionAborter;
 import org.justonce.application.transfer.Transfer;
 import org.justonce.idempotency.KeyClaim;
@@ -157,13 +156,12 @@ public class GatewayServlet extends HttpServlet {
     List<byte[]> digests = new ArrayList<>();
     if (keyHeader.isPresent(request)) {
       Map<String, List<String>> headers = new HashMap<>();
-      Stream.concat(
-              route.fingerprintHeaders().stream(),
-              isAnonymous ? credentialHeaderNames(request) : Stream.empty())
-          .forEach(
-              name ->
-                  headers.put(
-                      name.toLowerCase(Locale.ROOT), Collections.list(request.getHeaders(name))));
+      for (String name : route.fingerprintHeaders()) {
+        headers.put(name.toLowerCase(Locale.ROOT), Collections.list(request.getHeaders(name)));
+      }
+      if (isAnonymous) {
+        headers.putAll(keyRules.credentials(request));
+      }
       byte[] bodyDigest = ContentDigest.of(request.getContentType(), body);
       if (!headers.isEmpty()) {
         digests.add(ContentDigest.withHeaders(bodyDigest, headers));
@@ -173,16 +171,8 @@ public class GatewayServlet extends HttpServlet {
     } else if (isAnonymous) {
       return Optional.empty();
     }
-    return keyRules.claimOf(request, caller.scope(), digests, body.bytes(), route.keyRequired());
-  }
-
-  private Stream<String> credentialHeaderNames(HttpServletRequest request) {
-    return Stream.concat(
-        Stream.of("Authorization"),
-        Collections.list(request.getHeaderNames()).stream()
-            .filter(name -> name.matches("(?i).*(auth|cookie|key|secret|session|token|user$).*"))
-            .filter(name -> !name.startsWith(":"))
-            .filter(name -> keyHeader.names().stream().noneMatch(name::equalsIgnoreCase)));
+    return keyRules.claimOf(
+        request, caller.scope(), digests, isAnonymous, body.bytes(), route.keyRequired());
   }
 
   /** A response to TRACE would echo the route's secret. */

@@ -17,11 +17,11 @@ enum ApiOutcome implements Outcome {
   REPLAYED(null),
   /** It came without a key, and was let in. */
   UNKEYED(null),
-  /** It ran, and its answer is not one that is recorded: everything is rolled back. */
+  /** It ran, and its answer is not one that is recorded: its key is free. */
   NOT_STORED(null),
   /** The first call with its key still runs. */
   IN_PROGRESS(IdempotencyProblem.REQUEST_IN_PROGRESS),
-  /** Its key was used for another request. */
+  /** Its key was used for another request, or with other credentials. */
   REUSED(IdempotencyProblem.KEY_REUSED),
   /** Its key was answered, and only its tombstone is left. */
   EXPIRED(IdempotencyProblem.KEY_EXPIRED),
@@ -54,6 +54,9 @@ enum ApiOutcome implements Outcome {
 
   /** The outcome that the caller is told with the problem; empty for one of the request itself. */
   static Optional<ApiOutcome> of(ProblemType problem) {
+    if (problem == IdempotencyProblem.KEY_TAKEN) {
+      return Optional.of(REUSED);
+    }
     return Arrays.stream(values()).filter(outcome -> outcome.problem == problem).findFirst();
   }
 

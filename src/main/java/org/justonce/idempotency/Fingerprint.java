@@ -3,10 +3,10 @@ package org.justonce.idempotency;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.justonce.platform.Sha256;
@@ -18,13 +18,25 @@ import org.justonce.platform.Sha256;
  *
  * @param values as this release reckons it, and as others do whose records it understands; each
  *     {@code v1:}, where 1 is the version, and 64 hexadecimal digits. The first is stored
+ * @param coversCredentials whether the first value also depends on the caller's {@link Credentials}
  */
-public record Fingerprint(List<String> values) {
+public record Fingerprint(List<String> values, boolean coversCredentials) {
 
   private static final String VERSION = "v1:";
 
   /** Of what a body says, whatever its bytes. A request that has no such value is another one. */
   private static final String OF_CONTENT = "c1:";
+
+  /** Followed by a short tag of the request alone, and a hash of request and credentials. */
+  private static final String WITH_CREDENTIALS = "a1:";
+
+  /** With the hash, a value has 79 characters; its column has room for 80. */
+  private static final int TAG_LENGTH = 12;
+
+  /** Without credentials. */
+  public Fingerprint(List<String> values) {
+    this(values, false);
+  }
 
   /** As it is stored. */
   public Fingerprint(String value) {
@@ -64,14 +76,49 @@ public record Fingerprint(List<String> values) {
             .toList());
   }
 
+  /**
+   * The same for an anonymous caller. The values without credentials follow, because they match the
+   * records of releases up to 1.3.0.
+   */
+  Fingerprint withCredentials(SortedMap<String, List<String>> headers) {
+    return new Fingerprint(
+        Stream.concat(values.stream().map(value -> bind(value, headers)), values.stream()).toList(),
+        true);
+  }
+
+  private static String bind(String value, SortedMap<String, List<String>> headers) {
+    MessageDigest digest = Sha256.digest();
+    frame(digest, value.getBytes(StandardCharsets.UTF_8));
+    headers.forEach(
+        (name, fields) -> {
+          frame(digest, name.getBytes(StandardCharsets.UTF_8));
+          frame(digest, String.join(", ", fields).getBytes(StandardCharsets.UTF_8));
+        });
+    return tagOf(value) + HexFormat.of().formatHex(digest.digest());
+  }
+
+  private static String tagOf(String value) {
+    return WITH_CREDENTIALS + Sha256.hex(value).substring(0, TAG_LENGTH);
+  }
+
+  /** Whether this request may be the stored one with other credentials, such as a renewed token. */
+  boolean mayDifferOnlyInCredentialsFrom(Fingerprint stored) {
+    return coversCredentials
+        && (!stored.value().startsWith(WITH_CREDENTIALS)
+            || values.stream().map(Fingerprint::tagOf).anyMatch(stored.value()::startsWith));
+  }
+
   /** What is stored. */
   public String value() {
     return values.get(0);
   }
 
-  /** Whether both are of the same request; see {@link #isComparableTo}. */
+  /**
+   * Whether both are of the same request; see {@link #isComparableTo}. One must have what the other
+   * stores: two callers' requests can share later values, which leave out their credentials.
+   */
   boolean isSameAs(Fingerprint other) {
-    return !Collections.disjoint(values, other.values);
+    return values.contains(other.value()) || other.values.contains(value());
   }
 
   /**

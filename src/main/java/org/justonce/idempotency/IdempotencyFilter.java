@@ -35,8 +35,8 @@ import org.justonce.platform.RequestBody;
  *       operation's rejections are stored too, but a 5xx rolls everything back and frees the key.
  *   <li><b>Replay.</b> The same request has completed before. It gets the stored response, and the
  *       operation does not run.
- *   <li><b>Conflict.</b> The key belongs to a different request, or the first request is still
- *       running: 409.
+ *   <li><b>Conflict.</b> The key belongs to a different request or to other {@link Credentials}, or
+ *       the first request is still running: 409.
  * </ul>
  *
  * <p>An operation that calls another system {@linkplain Idempotent.Hold#LEASED leases} its key
@@ -53,6 +53,9 @@ public class IdempotencyFilter implements ContainerRequestFilter {
 
   private static final Pattern BOUNDARY =
       Pattern.compile("(?i)multipart/.*?;\\s*boundary=\"?([^\";]+)");
+
+  /** The scope that a host's callers share if they have neither a tenant nor a principal. */
+  private static final String ANONYMOUS_SCOPE = CallerTenant.scopeOf("");
 
   @Context private HttpServletRequest request;
   @Context private ResourceInfo routed;
@@ -105,6 +108,9 @@ public class IdempotencyFilter implements ContainerRequestFilter {
     CallContext.current().tenant(key.tenant()).key(key.key());
     String path = rawPath();
     Fingerprint fingerprint = fingerprint(context, path);
+    if (key.tenant().equals(ANONYMOUS_SCOPE)) {
+      fingerprint = fingerprint.withCredentials(Credentials.of(request, keyHeader.names()));
+    }
     KeyClaim claim = operations.claim(operation, key, fingerprint, context.getMethod(), path);
     try (Patience patience = waiting.patience(request)) {
       claimOrReplay(context, operation, claim, patience);
@@ -151,7 +157,7 @@ public class IdempotencyFilter implements ContainerRequestFilter {
         }
         case ClaimResult.Running(boolean otherRequest) -> {
           if (otherRequest) {
-            throw conflicts.reused();
+            throw conflicts.heldByAnother(claim.fingerprint());
           }
           if (!patience.pause()) {
             throw conflicts.inProgress(operation, Duration.ZERO);

@@ -31,6 +31,13 @@ public enum IdempotencyProblem implements ProblemType {
       "This key was used before with another method, path, query or body.",
       "Use a new key for a new request. A retry must repeat the first request byte for byte. Never give a retry a new key: it would run again.",
       KeyAction.ROTATE),
+  KEY_TAKEN(
+      "idempotency-key-taken",
+      409,
+      "The idempotency key was used with other credentials or for another request",
+      "The server knows the caller only by headers such as Authorization and Cookie. They, or the request itself, differ from those of the key's first request. This request did not run.",
+      "If this is a retry, send it with the first request's credentials, or check what that request did. Keep the key: the first request may have taken effect.",
+      KeyAction.REUSE),
   REQUEST_IN_PROGRESS(
       "idempotency-request-in-progress",
       409,

@@ -21,10 +21,11 @@ import java.lang.annotation.Target;
  * a {@code CompletionStage}, server-sent events) is refused at deployment.
  *
  * <p>Errors: 400 {@code idempotency-key-invalid} and {@code idempotency-key-missing}, 409 {@code
- * idempotency-key-reused} and {@code idempotency-request-in-progress}, 500 {@code
- * response-too-large}, 503 {@code idempotency-unavailable}, {@code outcome-unknown}, {@code busy}
- * and {@code overloaded}; {@code effect-unknown} when the operation has failed and may have
- * committed something outside that transaction.
+ * idempotency-key-reused}, {@code idempotency-key-taken} and {@code
+ * idempotency-request-in-progress}, 500 {@code response-too-large}, 503 {@code
+ * idempotency-unavailable}, {@code outcome-unknown}, {@code busy} and {@code overloaded}; {@code
+ * effect-unknown} when the operation has failed and may have committed something outside that
+ * transaction.
  */
 @NameBinding
 @Retention(RetentionPolicy.RUNTIME)

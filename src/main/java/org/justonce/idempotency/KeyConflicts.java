@@ -38,8 +38,13 @@ class KeyConflicts {
           "A node of another release stored this key in a format that this node cannot read.");
     }
     if (!stored.isSameAs(request)) {
-      throw reused();
+      throw request.mayDifferOnlyInCredentialsFrom(stored) ? taken() : reused();
     }
+  }
+
+  /** Rejects a request whose key is held by another, of which the store says nothing more. */
+  ProblemException heldByAnother(Fingerprint request) {
+    return request.coversCredentials() ? taken() : reused();
   }
 
   ProblemException inProgress(ProtectedOperation operation, Duration elapsed) {
@@ -50,7 +55,13 @@ class KeyConflicts {
             .withRetryAfter(times.secondsLeft(operation, elapsed)));
   }
 
-  ProblemException reused() {
+  private static ProblemException taken() {
+    return new ProblemException(
+        IdempotencyProblem.KEY_TAKEN,
+        "This key was used with other credentials or for another request. If this is a retry, send the first request with its credentials, or check what it did.");
+  }
+
+  private ProblemException reused() {
     return new ProblemException(
         Problem.of(
                 IdempotencyProblem.KEY_REUSED,

@@ -17,6 +17,7 @@ public record KeyRefused(RecordId id, String code, String request) {
   private static final Set<ProblemType> CAUSES =
       Set.of(
           IdempotencyProblem.KEY_REUSED,
+          IdempotencyProblem.KEY_TAKEN,
           IdempotencyProblem.REQUEST_IN_PROGRESS,
           IdempotencyProblem.KEY_EXPIRED);
 

@@ -5,6 +5,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.justonce.platform.CallContext;
 import org.justonce.platform.KeyHeader;
@@ -30,6 +31,7 @@ public class KeyRules {
    *
    * @param scope the namespace of the key, 1 to 64 characters
    * @param contentDigests a match of any digest identifies a retry; the first digest is stored
+   * @param coversCredentials whether the first digest includes the {@link #credentials}
    * @param body the raw request body, for records that have a fingerprint of the raw bytes
    * @param required whether a key is needed even if keys are configured as optional
    * @return empty for a request without a key
@@ -39,6 +41,7 @@ public class KeyRules {
       HttpServletRequest request,
       String scope,
       List<byte[]> contentDigests,
+      boolean coversCredentials,
       Optional<byte[]> body,
       boolean required) {
     ProtectedOperation operation =
@@ -58,8 +61,13 @@ public class KeyRules {
     contentDigests.forEach(
         content -> hashes.add(Fingerprint.ofContent(method, path, query, content)));
     body.ifPresent(bytes -> hashes.addAll(fingerprints.of(method, path, query, bytes).values()));
-    return Optional.of(
-        operations.claim(operation, key, new Fingerprint(List.copyOf(hashes)), method, path));
+    Fingerprint fingerprint = new Fingerprint(List.copyOf(hashes), coversCredentials);
+    return Optional.of(operations.claim(operation, key, fingerprint, method, path));
+  }
+
+  /** Returns the headers that an anonymous caller's retry must repeat, by lower-case name. */
+  public Map<String, List<String>> credentials(HttpServletRequest request) {
+    return Credentials.of(request, keyHeader.names());
   }
 
   /** Reports a rejection to operators, if an earlier use of the key caused it. */
@@ -76,9 +84,12 @@ public class KeyRules {
     conflicts.requireSameRequest(stored, request);
   }
 
-  /** Returns the problem {@code idempotency-key-reused}, with the configured status. */
-  public ProblemException reused() {
-    return conflicts.reused();
+  /**
+   * Returns the problem for a claim whose key another request holds: {@code idempotency-key-taken}
+   * if the credentials count, and else {@code idempotency-key-reused}.
+   */
+  public ProblemException reused(KeyClaim claim) {
+    return conflicts.heldByAnother(claim.fingerprint());
   }
 
   /** Returns the time budget to wait for another request with the key. The caller closes it. */

@@ -1,6 +1,7 @@
 package org.justonce.idempotency;
 
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +18,7 @@ import org.justonce.platform.CommonProblem;
 import org.justonce.platform.KeyHeader;
 import org.justonce.platform.OpenApiContribution;
 import org.justonce.platform.ProblemType;
+import org.justonce.platform.StandaloneMode;
 
 /** Describes in the OpenAPI document what a key does to each protected operation. */
 @ApplicationScoped
@@ -36,6 +38,7 @@ public class ProtectedOperationDescription implements OpenApiContribution {
   @Inject private KeyHeader keyHeader;
   @Inject private Tombstones tombstones;
   @Inject private RateLimits rates;
+  @Inject private Instance<StandaloneMode> standalone;
 
   @Override
   public List<? extends ProblemType> problems(PathItem.HttpMethod method, String path) {
@@ -48,6 +51,10 @@ public class ProtectedOperationDescription implements OpenApiContribution {
     }
     if (!rates.isEnabled()) {
       problems.remove(IdempotencyProblem.RATE_LIMITED);
+    }
+    if (!standalone.isUnsatisfied()) {
+      // Justonce's own operations have no anonymous callers.
+      problems.remove(IdempotencyProblem.KEY_TAKEN);
     }
     problems.addAll(SHARED_PROBLEMS);
     return problems;

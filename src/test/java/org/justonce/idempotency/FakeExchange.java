@@ -18,10 +18,10 @@ import java.lang.reflect.Method;
 import java.net.URI;
 import java.security.Principal;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.justonce.platform.CallerTenant;
@@ -47,7 +47,7 @@ final class FakeExchange {
   }
 
   private final Map<String, Object> attributes = new ConcurrentHashMap<>();
-  private final Map<String, String> requestHeaders = new HashMap<>();
+  private final Map<String, String> requestHeaders = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
   private final ByteArrayOutputStream wire = new ByteArrayOutputStream();
   private final String method;
   private final URI url;
@@ -71,6 +71,18 @@ final class FakeExchange {
 
   FakeExchange from(String callerName) {
     caller = () -> callerName;
+    return this;
+  }
+
+  /** Removes the principal, as in a host that checks credentials itself. */
+  FakeExchange anonymous() {
+    caller = null;
+    CallerTenant.setIfUnknown(servletRequest(), null);
+    return this;
+  }
+
+  FakeExchange header(String name, String value) {
+    requestHeaders.put(name, value);
     return this;
   }
 
@@ -119,6 +131,7 @@ final class FakeExchange {
               case "getHeaders" ->
                   Collections.enumeration(
                       Stream.ofNullable(requestHeaders.get((String) arguments[0])).toList());
+              case "getHeaderNames" -> Collections.enumeration(requestHeaders.keySet());
               case "getRequestURL" -> new StringBuffer("http://" + url.getHost() + url.getPath());
               case "getQueryString" -> url.getRawQuery();
               case "getContextPath" -> "";

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,6 +84,20 @@ class FingerprintTest {
     assertThat(between.isComparableTo(new Fingerprint("v2:cc"))).isTrue();
     assertThat(between.isComparableTo(new Fingerprint("v3:aa"))).isFalse();
     assertThat(next.inVersionOf("v1:cc")).contains("v1:aa");
+  }
+
+  @Test
+  void credentialsAreHashedAndTheValueFitsItsColumn() {
+    Fingerprint request = Fingerprint.of("POST", "/", null, BODY);
+    Fingerprint anns = request.withCredentials(new TreeMap<>(Map.of("cookie", List.of("ann"))));
+    Fingerprint bens = request.withCredentials(new TreeMap<>(Map.of("cookie", List.of("ben"))));
+
+    assertThat(anns.value()).matches("a1:[0-9a-f]{76}");
+    assertThat(anns.isSameAs(bens)).isFalse();
+    assertThat(request.isSameAs(anns)).as("a record without credentials matches").isTrue();
+    assertThat(new Fingerprint(anns.value()).isComparableTo(request))
+        .as("a node that hashes no credentials does not take it for another request")
+        .isFalse();
   }
 
   @Test

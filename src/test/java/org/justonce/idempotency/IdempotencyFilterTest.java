@@ -8,11 +8,13 @@ import jakarta.ws.rs.core.Response;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -36,6 +38,7 @@ class IdempotencyFilterTest {
   private static final String BODY = "{\"quantity\":1}";
   private static final String OTHER_BODY = "{\"quantity\":2}";
   private static final String KEY_REUSED = "idempotency-key-reused";
+  private static final String KEY_TAKEN = "idempotency-key-taken";
   private static final String IN_PROGRESS = "idempotency-request-in-progress";
 
   /** Where the filter finds the response of a completed request. */
@@ -77,6 +80,15 @@ class IdempotencyFilterTest {
   @Test
   void aServerErrorRollsTheEffectBackAndFreesTheKey() {
     assertThat(node.send(request(), () -> createProduct(500)).status()).isEqualTo(500);
+
+    assertThat(createdProducts()).isZero();
+    assertThat(send(node, request())).isEqualTo(responseOfRun(2));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {401, 403, 408, 425, 429})
+  void aRejectionOfTheCallerOrTheMomentRollsTheServersOwnOperationBack(int status) {
+    assertThat(node.send(request(), () -> createProduct(status)).status()).isEqualTo(status);
 
     assertThat(createdProducts()).isZero();
     assertThat(send(node, request())).isEqualTo(responseOfRun(2));
@@ -150,6 +162,81 @@ class IdempotencyFilterTest {
     assertThat(send(node, request().from("ben").ofTenant("acme"))).isEqualTo(replayOfRun(1));
   }
 
+  @Test
+  void aCallerWithAPrincipalOrATenantMayRenewItsToken() {
+    send(node, request().header("Authorization", "old"));
+    send(node, request().anonymous().ofTenant("acme").header("Authorization", "old"));
+
+    assertThat(send(node, request().header("Authorization", "new"))).isEqualTo(replayOfRun(1));
+    assertThat(send(node, request().anonymous().ofTenant("acme").header("Authorization", "new")))
+        .isEqualTo(replayOfRun(2));
+  }
+
+  @ParameterizedTest
+  @EnumSource(Source.class)
+  void anAnonymousCallerGetsAReplayOnlyWithTheFirstCredentials(Source source) {
+    TestedNode replaying = completeRequestFor(source, () -> withToken("ann"));
+
+    assertKeyIsTaken(send(replaying, withToken("ben")));
+    assertKeyIsTaken(send(replaying, request().anonymous()));
+    assertConflict(send(replaying, requestWithOtherBody().anonymous()), KEY_REUSED);
+    assertThat(send(replaying, withToken("ann"))).isEqualTo(replayOfRun(1));
+    assertThat(runs).hasValue(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"Cookie", "X-API-KEY", "Client-Secret", "Session-Id", "X-Token", "Remote-User"})
+  void eachKindOfCredentialTellsAnonymousCallersApart(String header) {
+    send(node, request().anonymous().header(header, "ann").header("User-Agent", "first"));
+
+    assertKeyIsTaken(send(node, request().anonymous().header(header, "ben")));
+    assertThat(send(node, request().anonymous().header(header.toLowerCase(Locale.ROOT), "ann")))
+        .isEqualTo(replayOfRun(1));
+  }
+
+  @Test
+  void credentialsAlsoCountInAMultipartRequest() {
+    BiFunction<String, String, FakeExchange> upload =
+        (token, boundary) ->
+            new FakeExchange(key, "POST", "/files", "--%1$s\r\na\r\n--%1$s--".formatted(boundary))
+                .anonymous()
+                .header("Authorization", token)
+                .header("Content-Type", "multipart/mixed; boundary=" + boundary);
+    send(node, upload.apply("ann", "x"));
+
+    for (TestedNode receiving : List.of(node, otherNode)) {
+      assertKeyIsTaken(send(receiving, upload.apply("ben", "x")));
+      assertThat(send(receiving, upload.apply("ann", "y"))).isEqualTo(replayOfRun(1));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void otherCredentialsCannotWaitForTheFirstResponse(boolean onSameNode) {
+    FakeExchange other = withToken("ben").preferringToWait();
+    AtomicReference<Future<Received>> response = new AtomicReference<>();
+
+    node.send(
+        firstRequest(onSameNode).anonymous().header("Authorization", "ann"),
+        () -> {
+          response.set(threads.start(() -> send(onSameNode ? node : otherNode, other)));
+          await().until(() -> other.hasBegunToWait() || response.get().isDone());
+          return run(201);
+        });
+
+    assertKeyIsTaken(Rivals.result(response.get()));
+  }
+
+  @Test
+  void anAnonymousKeyThatWasStoredWithoutCredentialsDoesNotRunAgain() {
+    send(node, withToken("ann"));
+    String released = Fingerprint.of("POST", "/orders", null, BODY.getBytes(UTF_8)).value();
+    database.execute("UPDATE idempotency_record SET fingerprint = '" + released + "'" + whereKey());
+
+    assertThat(send(otherNode, withToken("ann"))).isEqualTo(replayOfRun(1));
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void aKeyInProgressRejectsARetryAndAnotherRequestDifferently(boolean onSameNode) {
@@ -193,16 +280,20 @@ class IdempotencyFilterTest {
     assertConflict(rollBackAndLoseTheKeyTo(requestWithOtherBody()), IN_PROGRESS);
   }
 
-  /** Completes {@link #request}, and returns a node that has its response only in the source. */
   private TestedNode completeRequestFor(Source source) {
-    send(node, request());
+    return completeRequestFor(source, this::request);
+  }
+
+  /** Completes the request, and returns a node that has its response only in the source. */
+  private TestedNode completeRequestFor(Source source, Supplier<FakeExchange> request) {
+    send(node, request.get());
     return switch (source) {
       case CACHE_AFTER_COMMIT -> {
         deleteRecord();
         yield node;
       }
       case CACHE_AFTER_REPLAY -> {
-        send(otherNode, request());
+        send(otherNode, request.get());
         deleteRecord();
         yield otherNode;
       }
@@ -247,6 +338,10 @@ class IdempotencyFilterTest {
 
   private FakeExchange request() {
     return new FakeExchange(key, "POST", "/orders", BODY);
+  }
+
+  private FakeExchange withToken(String token) {
+    return request().anonymous().header("Authorization", token);
   }
 
   private FakeExchange requestWithOtherBody() {
@@ -307,6 +402,11 @@ class IdempotencyFilterTest {
     assertThat(response.status()).as(response.body()).isEqualTo(409);
     assertThat(problemType(response)).isEqualTo("/problems/" + code);
     assertThat(response.headers()).doesNotContainKeys("Idempotent-Replayed", "Location");
+  }
+
+  private static void assertKeyIsTaken(Received response) {
+    assertConflict(response, KEY_TAKEN);
+    assertThat(response.body()).doesNotContain("rotate");
   }
 
   private static String problemType(Received response) {
