@@ -23,8 +23,8 @@ import org.justonce.platform.StoreFailure;
 
 /**
  * Fails the start of an application that lacks tables, JPA entities or Jakarta REST providers that
- * Justonce needs. One message lists everything that is missing, and how to add it. If the database
- * is down, the check is skipped.
+ * Justonce needs, or whose database has unsafe settings. One message lists everything that is
+ * missing, and how to add it. If the database is down, the check is skipped.
  */
 @ApplicationScoped
 @Singleton
@@ -37,7 +37,8 @@ public class JustonceStartCheck {
 
   static final String ENABLED_SETTING = "justonce.db.start.check";
 
-  private static final String REMOVED_SETTING = "justonce.idempotency.compatibility";
+  private static final String COMPATIBILITY = "justonce.idempotency.compatibility";
+  private static final String ANONYMOUS_KEYS = "justonce.idempotency.anonymous-keys";
 
   private static final List<String> IDEMPOTENCY_TABLES =
       List.of("idempotency_record", "fail_fast_switch");
@@ -68,15 +69,29 @@ public class JustonceStartCheck {
     }
   }
 
-  /** Ignoring the setting would silently change what the application's requests commit. */
+  /** Ignoring one would silently change what requests commit, or who may send a key. */
   static void requireNoRemovedSetting(Config config) {
-    if (config.getOptionalValue(REMOVED_SETTING, String.class).isPresent()) {
-      throw new SetupException(
-          "Justonce cannot start. The setting "
-              + REMOVED_SETTING
-              + " is not supported. Adapt your code as \"Upgrade the library\" says"
-              + " (src/docs/run/upgrade.md#upgrade-the-library), and remove the setting.");
+    if (config.getOptionalValue(COMPATIBILITY, String.class).isPresent()) {
+      throw removed(
+          COMPATIBILITY,
+          "Adapt your code as \"Upgrade the library\" says"
+              + " (src/docs/run/upgrade.md#upgrade-the-library)");
     }
+    if (config
+        .getOptionalValue(ANONYMOUS_KEYS, String.class)
+        .filter(value -> !value.matches("(?i)true|1|yes|y|on"))
+        .isPresent()) {
+      throw removed(
+          ANONYMOUS_KEYS,
+          "Callers without tenant and principal get a stored response only with the first request's"
+              + " credentials. If they must not call at all, reject them in your own filter");
+    }
+  }
+
+  private static SetupException removed(String setting, String step) {
+    return new SetupException(
+        "Justonce cannot start. The setting %s is not supported. %s, and remove the setting."
+            .formatted(setting, step));
   }
 
   private Optional<StartReport> tryBuildReport() {
@@ -99,13 +114,16 @@ public class JustonceStartCheck {
     outboxTopic.ifPresent(any -> messagingUsers.add("justonce.outbox.topic"));
     List<String> tables = new ArrayList<>(IDEMPOTENCY_TABLES);
     tombstones.ifPresent(any -> tables.add("idempotency_tombstone"));
-    if (!messagingUsers.isEmpty() || entities.areInUse()) {
+    boolean usesMessages = !messagingUsers.isEmpty() || entities.areInUse();
+    if (usesMessages) {
       tables.addAll(MESSAGE_TABLES);
     }
     inspector.checkReflection();
     TableCheck check = new TableCheck(inspector);
     List<TableCheck.Defect> defects =
-        new ArrayList<>(InnoDbCheck.checkSession(inspector, ZoneId.systemDefault()));
+        new ArrayList<>(
+            DatabaseSettingsCheck.defects(
+                inspector, ZoneId.systemDefault(), System.getProperties(), usesMessages));
     tables.forEach(table -> defects.addAll(check.defects(table)));
     if (defects.isEmpty()) {
       tables.stream()
@@ -114,7 +132,7 @@ public class JustonceStartCheck {
     }
     return new StartReport(
         defects,
-        tables.containsAll(MESSAGE_TABLES) ? entities.missing() : List.of(),
+        usesMessages ? entities.missing() : List.of(),
         messagingUsers,
         ListedClasses.missingProvidersIn(application.applications()));
   }

@@ -11,9 +11,7 @@ import jakarta.ws.rs.core.Configuration;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.ext.Provider;
 import java.lang.reflect.Parameter;
-import java.security.Principal;
 import java.util.stream.Stream;
-import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.idempotency.AnswerRecorder;
 import org.justonce.idempotency.IdempotencyFilter;
 import org.justonce.idempotency.Idempotent;
@@ -36,16 +34,9 @@ public class UnknownCallerFilter implements ContainerRequestFilter {
   @Context private Configuration configuration;
   @Inject private RoutedOperation routedOperation;
 
-  @Inject
-  @ConfigProperty(name = "justonce.idempotency.anonymous-keys", defaultValue = "true")
-  private boolean allowsAnonymousKeys;
-
   @Override
   public void filter(ContainerRequestContext context) {
-    Principal principal = context.getSecurityContext().getUserPrincipal();
-    if (allowsAnonymousKeys || CallerTenant.isNamed(principal)) {
-      CallerTenant.setIfUnknown(request, principal);
-    }
+    CallerTenant.setIfUnknown(request, context.getSecurityContext().getUserPrincipal());
     if (KeyHeader.isSafe(context.getMethod())) {
       return;
     }

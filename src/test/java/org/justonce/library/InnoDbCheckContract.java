@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.ZoneId;
 import java.util.List;
+import java.util.Properties;
 import javax.sql.DataSource;
 import org.apache.commons.dbcp2.BasicDataSource;
 import org.junit.jupiter.api.Test;
@@ -38,11 +38,20 @@ abstract class InnoDbCheckContract extends TableCheckContract {
     assertThat(defects(database)).isEmpty();
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {0, 2})
+  void aLogThatIsNotFlushedAtEachCommitIsReported(int mode, DataSource database)
+      throws SQLException {
+    run(database, List.of("SET GLOBAL innodb_flush_log_at_trx_commit = " + mode));
+    try {
+      assertThat(wrongSettings(database)).singleElement().asString().contains("flush_log");
+    } finally {
+      run(database, List.of("SET GLOBAL innodb_flush_log_at_trx_commit = 1"));
+    }
+  }
+
   @Test
   void eachWrongSessionSettingIsReported(DataSource database) throws SQLException {
-    assertThat(
-            InnoDbCheck.checkSession(new JdbcInspector(databaseKind(), database), ZoneId.of("UTC")))
-        .isEmpty();
     try (Connection connection = database.getConnection();
         BasicDataSource misconfigured = new BasicDataSource()) {
       misconfigured.setUrl(connection.getMetaData().getURL());
@@ -51,9 +60,7 @@ abstract class InnoDbCheckContract extends TableCheckContract {
               "SET sql_mode = '', time_zone = '+01:00'",
               "SET SESSION TRANSACTION ISOLATION LEVEL REPEATABLE READ"));
 
-      assertThat(
-              InnoDbCheck.checkSession(
-                  new JdbcInspector(databaseKind(), misconfigured), ZoneId.of("Europe/London")))
+      assertThat(wrongSettings(misconfigured, "Europe/London", new Properties(), false))
           .hasSize(4)
           .asString()
           .contains("sql_mode", "time_zone", "read committed", "user.timezone");

@@ -16,6 +16,7 @@ import org.justonce.platform.SetupException;
 class JustonceStartCheckTest {
 
   private static final String SETTING = "justonce.idempotency.compatibility";
+  private static final String ANONYMOUS_KEYS = "justonce.idempotency.anonymous-keys";
 
   private static void check(Map<String, String> settings) {
     JustonceStartCheck.requireNoRemovedSetting(
@@ -29,6 +30,19 @@ class JustonceStartCheckTest {
     assertThatThrownBy(() -> check(Map.of(SETTING, value)))
         .isInstanceOf(SetupException.class)
         .hasMessageContainingAll(SETTING, "remove the setting", "upgrade.md#upgrade-the-library");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"false", "FALSE", "0", "off"})
+  void forbiddingAnonymousKeysStopsTheStartAndNamesTheStep(String value) {
+    assertThatThrownBy(() -> check(Map.of(ANONYMOUS_KEYS, value)))
+        .isInstanceOf(SetupException.class)
+        .hasMessageContainingAll(ANONYMOUS_KEYS, "your own filter", "remove the setting");
+  }
+
+  @Test
+  void allowingAnonymousKeysDoesNot() {
+    assertThatCode(() -> check(Map.of(ANONYMOUS_KEYS, "true"))).doesNotThrowAnyException();
   }
 
   @Test

@@ -11,11 +11,17 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.ZoneId;
 import java.util.List;
+import java.util.Properties;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.ThrowingConsumer;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.library.TableCheck.Defect;
+import org.justonce.platform.Proxies;
 
 /** Tests that {@link TableCheck} reports each defect of a table, and that its SQL repairs it. */
 abstract class TableCheckContract {
@@ -55,6 +61,32 @@ abstract class TableCheckContract {
         .toList();
   }
 
+  /** Returns what the start says about the settings of a JVM in UTC that uses messages. */
+  List<String> wrongSettings(DataSource database) {
+    return wrongSettings(database, "UTC", new Properties(), true);
+  }
+
+  List<String> wrongSettings(
+      DataSource database, String jvmZone, Properties systemProperties, boolean usesMessages) {
+    JdbcInspector inspector = new JdbcInspector(databaseKind(), database);
+    return DatabaseSettingsCheck.defects(
+            inspector, ZoneId.of(jvmZone), systemProperties, usesMessages)
+        .stream()
+        .map(Defect::description)
+        .toList();
+  }
+
+  /** Returns a data source whose connections get the setting. */
+  static DataSource configured(DataSource database, ThrowingConsumer<Connection> setting) {
+    return Proxies.of(
+        DataSource.class,
+        (_, _, _) -> {
+          Connection connection = database.getConnection();
+          setting.accept(connection);
+          return connection;
+        });
+  }
+
   static void run(DataSource database, List<String> statements) throws SQLException {
     try (Connection connection = database.getConnection();
         Statement statement = connection.createStatement()) {
@@ -66,6 +98,25 @@ abstract class TableCheckContract {
 
   static void repair(DataSource database, List<Defect> defects) throws SQLException {
     run(database, defects.stream().flatMap(defect -> defect.remedy().stream()).toList());
+  }
+
+  @Test
+  void theSettingsOfTheTestDatabaseAreRight(DataSource database) {
+    assertThat(wrongSettings(database)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      ints = {
+        Connection.TRANSACTION_READ_UNCOMMITTED,
+        Connection.TRANSACTION_REPEATABLE_READ,
+        Connection.TRANSACTION_SERIALIZABLE
+      })
+  void anotherIsolationLevelIsReported(int level, DataSource database) {
+    assertThat(wrongSettings(configured(database, one -> one.setTransactionIsolation(level))))
+        .singleElement()
+        .asString()
+        .contains("read committed");
   }
 
   @Test
