@@ -90,6 +90,8 @@ record Verdict(Evidence evidence, boolean shouldRetry) {
       case "service-failed", "service-timeout" -> Evidence.POSSIBLE_UPSTREAM_EFFECT;
       // An expired key had a response once, but that response is no longer stored.
       case "idempotency-request-in-progress", "idempotency-key-expired" -> Evidence.POSSIBLE_EFFECT;
+      // The first request may be this one, sent with a token that has been renewed since.
+      case "idempotency-key-taken" -> Evidence.POSSIBLE_EFFECT;
       // The stored response is for a different body, perhaps of this request before a crash.
       case "idempotency-key-reused" -> Evidence.NO_EFFECT;
       default -> {

@@ -13,14 +13,15 @@ import org.justonce.idempotency.HostRequest;
 /**
  * Tracks an operation (an idempotent resource method) and its transactional beans, in the
  * transaction that claimed an idempotency key. Without a key, the operation's return would commit.
- * So this class flushes and detaches the entities at that point, and decides from the beans'
- * exceptions whether the transaction may commit later.
+ * So this class flushes and detaches the entities at that point, and decides whether the
+ * transaction may commit later.
  */
 final class BeanCallTracker {
 
   private final TransactionSynchronizationRegistry transactions;
   private final EntityManager entityManager;
   private final SessionBeans sessionBeans;
+  private final TransactionWrites writes;
   private final Method operation;
   private final boolean keepsEntitiesManaged;
 
@@ -29,18 +30,17 @@ final class BeanCallTracker {
   /** Whether a bean has thrown an exception that is declared not to roll back. */
   private boolean metNoRollbackException;
 
-  /** Whether the operation has written entities; known only after such an exception. */
-  private boolean hasWritten;
-
   BeanCallTracker(
       TransactionSynchronizationRegistry transactions,
       EntityManager entityManager,
       SessionBeans sessionBeans,
+      TransactionWrites writes,
       Method operation,
       boolean keepsEntitiesManaged) {
     this.transactions = transactions;
     this.entityManager = entityManager;
     this.sessionBeans = sessionBeans;
+    this.writes = writes;
     this.operation = operation;
     this.keepsEntitiesManaged = keepsEntitiesManaged;
   }
@@ -89,11 +89,7 @@ final class BeanCallTracker {
       return;
     }
     try {
-      if (metNoRollbackException) {
-        hasWritten = new EntityWrites(entityManager).flushAndDetect();
-      } else {
-        entityManager.flush();
-      }
+      entityManager.flush();
     } catch (RuntimeException e) {
       transactions.setRollbackOnly();
       // An EJB container wraps the cause itself.
@@ -115,9 +111,10 @@ final class BeanCallTracker {
   /**
    * Decides whether the operation's work may commit, before its response is stored.
    *
-   * @param fromException whether the response is an error that was mapped from an exception
+   * @param needsDeclaration whether the response was mapped from an exception that rolls back
+   *     unless a bean declares otherwise. If not, the container has decided
    */
-  void end(HttpServletRequest request, int status, boolean fromException) {
+  void end(HttpServletRequest request, int status, boolean needsDeclaration) {
     if (!isActive()) {
       if (status < 400) {
         Warnings.logOnce(
@@ -125,19 +122,21 @@ final class BeanCallTracker {
             "reported success, but its transaction was marked for rollback, so the caller got 500. If it"
                 + " catches the exception of a bean or of JPA, let that pass, or declare it by dontRollbackOn.");
       }
-    } else if (status >= 500 || (fromException && !metNoRollbackException)) {
-      if (hasWritten) {
+    } else if (status >= 500 || (needsDeclaration && !metNoRollbackException)) {
+      if (metNoRollbackException) {
         Warnings.logOnce(
             operation,
             "was rolled back in spite of a declaration, because a 5xx lets the caller retry. Map the exception to a 4xx.");
       }
       transactions.setRollbackOnly();
-    } else if (status >= 400
-        && metNoRollbackException
-        && (hasWritten || new EntityWrites(entityManager).flushAndDetect())) {
-      // A 403 usually rolls back. Writes that commit must use up the key, or a retry repeats them.
-      HostRequest.storeEachRejection(request);
+    } else {
+      HostRequest.keepWork(request, status, this::mayHaveWritten);
     }
+  }
+
+  private boolean mayHaveWritten() {
+    entityManager.flush();
+    return writes.mayExist();
   }
 
   private boolean isActive() {

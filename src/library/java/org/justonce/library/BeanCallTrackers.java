@@ -8,6 +8,7 @@ import jakarta.transaction.Status;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.lang.reflect.Method;
 import java.util.Optional;
+import org.justonce.platform.Database;
 import org.justonce.platform.LayersUnit;
 
 /** Keeps the {@link BeanCallTracker} of each idempotent request in its JTA transaction. */
@@ -18,6 +19,7 @@ class BeanCallTrackers {
 
   @Inject private HostApplication application;
 
+  @Inject private Database database;
   @Inject @LayersUnit private EntityManager entityManager;
 
   /**
@@ -27,7 +29,7 @@ class BeanCallTrackers {
    *     managed until the commit, so that its response can still load their lazy attributes
    * @return empty if no transaction is active
    */
-  Optional<BeanCallTracker> begin(Method operation, boolean keyRequired) {
+  Optional<BeanCallTracker> begin(Method operation, boolean keyRequired, boolean leased) {
     if (transactions.getTransactionStatus() != Status.STATUS_ACTIVE) {
       return Optional.empty();
     }
@@ -36,6 +38,7 @@ class BeanCallTrackers {
             transactions,
             entityManager,
             application.sessionBeans(),
+            new TransactionWrites(database, leased),
             operation,
             keyRequired || application.hasBeforeCompletionObserver());
     transactions.putResource(BeanCallTracker.class, tracker);

@@ -2,10 +2,8 @@ package org.justonce.library;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.persistence.EntityManager;
 import jakarta.transaction.Transactional;
 import org.justonce.platform.Database;
-import org.justonce.platform.LayersUnit;
 import org.justonce.platform.MixedResources;
 import org.justonce.platform.SqlQuery;
 
@@ -19,14 +17,10 @@ import org.justonce.platform.SqlQuery;
 class DatabaseInspector implements TableCheck.Inspector {
 
   @Inject private Database database;
-  @Inject @LayersUnit private EntityManager entityManager;
 
-  /**
-   * Warns if the JPA provider or the server lacks something that the library uses by reflection.
-   */
+  /** Warns if the server lacks something that the library uses by reflection. */
   public void checkReflection() {
     database.connect();
-    new EntityWrites(entityManager).checkProvider();
     MixedResources.count();
   }
 

@@ -4,6 +4,7 @@ import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerRequestFilter;
 import jakarta.ws.rs.container.ContainerResponseContext;
@@ -26,6 +27,7 @@ import org.justonce.platform.KeyHeader;
 public class OperationFilter implements ContainerRequestFilter, ContainerResponseFilter {
 
   @Context private HttpServletRequest request;
+  @Context private HttpServletResponse servletResponse;
   @Context private ResourceInfo resource;
   @Context private Providers providers;
   @Inject private RoutedOperation routedOperation;
@@ -42,6 +44,12 @@ public class OperationFilter implements ContainerRequestFilter, ContainerRespons
   public void filter(ContainerRequestContext context, ContainerResponseContext response) {
     if (KeyHeader.isSafe(context.getMethod())) {
       return;
+    }
+    // Only the servlet filter holds such a response back. A retry must not get a 204 for an error.
+    if (servletResponse.isCommitted()
+        && servletResponse.getStatus() >= 400
+        && !WebModuleSetup.hasServletFilter(request.getServletContext())) {
+      response.setStatus(servletResponse.getStatus());
     }
     routedOperation
         .end(

@@ -79,16 +79,26 @@ class RoutedOperation {
     retrySafety.operationBegins(request);
     if (caller != null) {
       admittedThread = Thread.currentThread();
-      tracker = hasKey ? trackers.begin(method, requiresKey()) : Optional.empty();
+      tracker = hasKey ? beginTracking() : Optional.empty();
+    }
+  }
+
+  private Optional<BeanCallTracker> beginTracking() {
+    boolean leased = annotation().filter(one -> one.hold() == Idempotent.Hold.LEASED).isPresent();
+    try {
+      return trackers.begin(method, requiresKey(), leased);
+    } catch (PersistenceException e) {
+      throw new AnswerException(new FailureAnswer(request, database, retrySafety, LOG).to(e));
     }
   }
 
   private boolean requiresKey() {
-    return keyRequired
-        || Optional.ofNullable(method.getAnnotation(Idempotent.class))
-            .or(() -> Optional.ofNullable(resourceClass.getAnnotation(Idempotent.class)))
-            .filter(Idempotent::keyRequired)
-            .isPresent();
+    return keyRequired || annotation().filter(Idempotent::keyRequired).isPresent();
+  }
+
+  private Optional<Idempotent> annotation() {
+    return Optional.ofNullable(method.getAnnotation(Idempotent.class))
+        .or(() -> Optional.ofNullable(resourceClass.getAnnotation(Idempotent.class)));
   }
 
   /** Whether the calling thread serves a request that the idempotency filter has admitted. */
@@ -135,8 +145,15 @@ class RoutedOperation {
     }
     BeanCallTracker endedTracker = tracker.get();
     tracker = Optional.empty();
+    // The start cannot see that the application creates a bean's class with "new".
+    boolean hasTransaction = endedTracker.wasOperationCalled() || mayBeSessionBean();
+    // An optional key must save what a request without one saves.
+    boolean containerDecides = hasTransaction && !requiresKey();
     try {
-      endedTracker.end(request, status, status >= 400 && (hasThrown || mapped.getAsBoolean()));
+      endedTracker.end(
+          request,
+          status,
+          !containerDecides && status >= 400 && (hasThrown || mapped.getAsBoolean()));
     } catch (PersistenceException e) {
       return Optional.of(
           (Problem) new FailureAnswer(request, database, retrySafety, LOG).to(e).getEntity());
@@ -144,8 +161,7 @@ class RoutedOperation {
     if (caller.wasReplacedBy(currentCaller.get())) {
       return Optional.of(reject(RejectionReason.LATE_LOGIN));
     }
-    // The start cannot see that the application creates a bean's class with "new".
-    if (status < 400 && !endedTracker.wasOperationCalled() && !mayBeSessionBean()) {
+    if (status < 400 && !hasTransaction) {
       return Optional.of(reject(RejectionReason.NO_TRANSACTION));
     }
     return Optional.empty();

@@ -85,7 +85,7 @@ final class GatewayCall {
       }
       case ClaimResult.Running(boolean otherRequest) ->
           throw otherRequest
-              ? keyRules.reused()
+              ? keyRules.reused(claim)
               : new ProblemException(
                   IdempotencyProblem.REQUEST_IN_PROGRESS,
                   "The first request with this key is still running.");

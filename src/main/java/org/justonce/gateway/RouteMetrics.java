@@ -49,6 +49,7 @@ final class RouteMetrics {
       Map.of(
           IdempotencyProblem.REQUEST_IN_PROGRESS, Outcome.IN_PROGRESS,
           IdempotencyProblem.KEY_REUSED, Outcome.REUSED,
+          IdempotencyProblem.KEY_TAKEN, Outcome.REUSED,
           IdempotencyProblem.KEY_EXPIRED, Outcome.EXPIRED,
           IdempotencyProblem.OVERLOADED, Outcome.OVERLOADED,
           CommonProblem.IDEMPOTENCY_UNAVAILABLE, Outcome.UNAVAILABLE,

@@ -12,6 +12,7 @@ import jakarta.transaction.SystemException;
 import jakarta.transaction.UserTransaction;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.Database;
@@ -133,8 +134,21 @@ class CallTransaction {
    *     idempotency-unavailable}, {@code store-unavailable}; 500 {@code internal-error}
    */
   boolean complete(KeyClaim claim, StoredAnswer answer, boolean isOptimistic) {
+    return commitAfter(() -> store.complete(claim, answer), isOptimistic);
+  }
+
+  /**
+   * Frees the key and commits. Rolls back if the claim has lost the key.
+   *
+   * @throws ProblemException as {@link #complete} does
+   */
+  void releaseAndCommit(KeyClaim claim) {
+    commitAfter(() -> store.release(claim), false);
+  }
+
+  private boolean commitAfter(BooleanSupplier endClaim, boolean isOptimistic) {
     try {
-      if (!store.complete(claim, answer)) {
+      if (!endClaim.getAsBoolean()) {
         rollBack();
         return false;
       }

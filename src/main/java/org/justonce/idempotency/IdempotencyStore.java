@@ -103,7 +103,7 @@ public interface IdempotencyStore {
   boolean complete(KeyClaim claim, StoredAnswer answer);
 
   /**
-   * Gives a leased key back without an answer; it is free for any request then.
+   * Gives a key back without an answer; it is free for any request then.
    *
    * <p>Transaction: mandatory.
    *

@@ -64,7 +64,7 @@ public class PolicyPage extends HttpServlet {
     rows.put(
         "Fingerprint",
         "SHA-256 of method, path, query and body as received; one different byte makes it another"
-            + " request");
+            + " request. For a caller without tenant and principal, also of its credential headers");
     rows.put("Safe methods", "GET, HEAD and OPTIONS ignore the key");
     rows.put(
         "Largest request body", requestBody.maxBytes() + " bytes, before and after decompression");
@@ -102,6 +102,7 @@ public class PolicyPage extends HttpServlet {
                 .sorted()
                 .map(String::valueOf)
                 .collect(joining(", "))
+            + " (an application with the library also stores these if the operation has written)"
             + "; with its body and the headers "
             + String.join(", ", storedHeaders.names())
             + "; a replay has the header "

@@ -19,7 +19,8 @@ final class ProtectedCall {
   private boolean claimed;
   private boolean settled;
   private boolean ended;
-  private boolean storesEachRejection;
+  private boolean keepsWork;
+  private boolean freesKey;
   private OperationResponse ofOperation;
   private ContainerResponseContext response;
   private int filteredStatus;
@@ -95,14 +96,28 @@ final class ProtectedCall {
     return first;
   }
 
-  /** Lets the call commit and be recorded with any 4xx. */
-  void storeEachRejection() {
-    storesEachRejection = true;
+  /**
+   * Lets the call commit with any status below 500.
+   *
+   * @param freesKey whether it then stores no response, so that a retry runs again
+   */
+  void keepWork(boolean freesKey) {
+    this.keepsWork = true;
+    this.freesKey = freesKey;
+  }
+
+  boolean freesKey() {
+    return freesKey;
+  }
+
+  /** Whether the call's transaction may commit with a response of this status. */
+  boolean commits(int status) {
+    return keepsWork ? status < 500 : ProtectedCalls.isStored(status);
   }
 
   /** Whether a response with this status is the result of the call. */
   boolean isStored(int status) {
-    return storesEachRejection ? status < 500 : ProtectedCalls.isStored(status);
+    return commits(status) && !freesKey;
   }
 
   /** Notes the response before the application's usual response filters. */

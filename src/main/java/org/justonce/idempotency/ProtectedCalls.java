@@ -24,7 +24,10 @@ import org.justonce.platform.SecondAttempt;
 @NodeSingleton
 class ProtectedCalls {
 
-  /** Below 500, but about the caller's access or the moment rather than the request. */
+  /**
+   * Below 500, but about the caller's access or the moment rather than the request. They roll back,
+   * except in a host: see {@link HostRequest#keepWork}.
+   */
   static final Set<Integer> NOT_STORED = Set.of(401, 403, 408, 425, 429);
 
   @Inject private RunningKeys running;
@@ -132,7 +135,7 @@ class ProtectedCalls {
    */
   void rollBackIfFailed(HttpServletRequest request) {
     ProtectedCall call = ProtectedCall.of(request);
-    if (!call.isStored(call.operationStatus())) {
+    if (!call.commits(call.operationStatus())) {
       outcomes.count(ApiOutcome.NOT_STORED);
       end(request);
     } else if (!transaction.isActive()) {
@@ -159,9 +162,16 @@ class ProtectedCalls {
     boolean repeatable = effect.isRepeatable(request);
     try {
       // A status that the operation has put into the servlet response causes no rollback.
-      if (!call.isStored(call.filteredStatus())
-          || !call.isStored(call.operationStatus())
-          || (!call.isStored(answer.status()) && !transaction.isActive())) {
+      if (!call.commits(call.filteredStatus())
+          || !call.commits(call.operationStatus())
+          || ((call.freesKey() || !isStored(answer.status())) && !transaction.isActive())) {
+        outcomes.count(ApiOutcome.NOT_STORED);
+        return Optional.empty();
+      }
+      if (call.freesKey()) {
+        // Observers of the transaction may still write, and only a commit calls them.
+        transaction.releaseAndCommit(call.claim());
+        call.settled();
         outcomes.count(ApiOutcome.NOT_STORED);
         return Optional.empty();
       }

@@ -68,7 +68,7 @@ final class ServletOutput {
    */
   void mergeInto(ContainerResponseContext response) {
     held.endHold();
-    if (response.getStatus() >= 400 && held.getStatus() < 400) {
+    if (isReplacedBy(response.getStatus())) {
       held.discard();
     }
     if (held.hasFinalStatus()) {
@@ -83,6 +83,15 @@ final class ServletOutput {
     }
     ownHeaders = new ArrayList<>(currentHeaders());
     earlierHeaders.forEach(ownHeaders::remove);
+  }
+
+  /** The status that {@link #mergeInto} gives to a response of Jakarta REST with this status. */
+  int statusWith(int restStatus) {
+    return held.hasFinalStatus() && !isReplacedBy(restStatus) ? held.getStatus() : restStatus;
+  }
+
+  private boolean isReplacedBy(int restStatus) {
+    return restStatus >= 400 && held.getStatus() < 400;
   }
 
   /** Resolves the target of a redirect as a server does. Unlike URI, URL accepts any character. */

@@ -21,8 +21,13 @@ public final class MixedResources {
   private static final String ERROR_MESSAGE =
       "Rolled back: the transaction has a second resource, such as JMS, and not all are XA. Make the data source XA, or send through the Outbox.";
 
+  private record Resources(int count, boolean includeNonXa) {
+    /** Where the server does not tell. */
+    static final Resources UNKNOWN = new Resources(1, false);
+  }
+
   private interface ResourceCounter {
-    int count() throws ReflectiveOperationException;
+    Resources count() throws ReflectiveOperationException;
   }
 
   private static volatile ResourceCounter counter = detectCounter();
@@ -31,12 +36,22 @@ public final class MixedResources {
 
   /** The number of resources in the transaction; 0 if all are XA. Transaction: mandatory. */
   public static int count() {
+    Resources resources = resources();
+    return resources.includeNonXa() ? resources.count() : 0;
+  }
+
+  /** The number of resources, XA or not; 1 if the server does not tell. Transaction: mandatory. */
+  public static int countAll() {
+    return resources().count();
+  }
+
+  private static Resources resources() {
     try {
       return counter.count();
     } catch (ReflectiveOperationException | ClassCastException e) {
       counter = unsupportedServer();
       LOG.trace("Cannot read the transaction", e);
-      return 0;
+      return Resources.UNKNOWN;
     }
   }
 
@@ -71,13 +86,13 @@ public final class MixedResources {
   }
 
   private interface TransactionInspector {
-    int count(Object transaction) throws ReflectiveOperationException;
+    Resources count(Object transaction) throws ReflectiveOperationException;
   }
 
   private static ResourceCounter counterFor(Object manager, TransactionInspector inspector) {
     return () -> {
       Object transaction = call(manager, "getTransaction");
-      return transaction == null ? 0 : inspector.count(transaction);
+      return transaction == null ? new Resources(0, false) : inspector.count(transaction);
     };
   }
 
@@ -92,39 +107,39 @@ public final class MixedResources {
   private static ResourceCounter unsupportedServer() {
     LOG.warn(
         "Justonce cannot see the resources of a transaction on this server. If an effect uses JMS or a second database, all must be XA");
-    return () -> 0;
+    return () -> Resources.UNKNOWN;
   }
 
-  private static int countOnLiberty(Object transaction) throws ReflectiveOperationException {
-    return countIfAnyNonXa(
+  private static Resources countOnLiberty(Object transaction) throws ReflectiveOperationException {
+    return describe(
         (Collection<?>) call(call(transaction, "getResources"), "getResourceObjects"),
         "OnePhaseResourceImpl");
   }
 
   /** WildFly's commit-markable data sources are crash-safe, and their class is not matched here. */
-  private static int countOnWildFly(Object transaction) throws ReflectiveOperationException {
+  private static Resources countOnWildFly(Object transaction) throws ReflectiveOperationException {
     Object narayana =
         transaction
             .getClass()
             .getMethod("getProviderInterface", Class.class)
             .invoke(transaction, Transaction.class);
-    return countIfAnyNonXa(
-        ((Map<?, ?>) call(narayana, "getResources")).keySet(), "LocalXAResource");
+    return describe(((Map<?, ?>) call(narayana, "getResources")).keySet(), "LocalXAResource");
   }
 
-  private static int countOnPayara(Object transaction) throws ReflectiveOperationException {
+  private static Resources countOnPayara(Object transaction) throws ReflectiveOperationException {
     if (!transaction.getClass().getSimpleName().equals("JavaEETransactionImpl")
         || call(transaction, "getNonXAResource") == null) {
-      return 0;
+      return Resources.UNKNOWN;
     }
-    return (Boolean) call(transaction, "isLocalTx") ? 1 : 2;
+    return new Resources((Boolean) call(transaction, "isLocalTx") ? 1 : 2, true);
   }
 
-  private static int countIfAnyNonXa(Collection<?> resources, String nonXaClassPrefix) {
-    return resources.stream()
-            .anyMatch(resource -> resource.getClass().getSimpleName().startsWith(nonXaClassPrefix))
-        ? resources.size()
-        : 0;
+  private static Resources describe(Collection<?> resources, String nonXaClassPrefix) {
+    return new Resources(
+        resources.size(),
+        resources.stream()
+            .anyMatch(
+                resource -> resource.getClass().getSimpleName().startsWith(nonXaClassPrefix)));
   }
 
   private static Object call(Object target, String method) throws ReflectiveOperationException {

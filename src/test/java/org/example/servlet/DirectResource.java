@@ -30,14 +30,17 @@ public class DirectResource {
   @Idempotent
   @Transactional
   public Response perform(@QueryParam("action") String steps, String customer) throws IOException {
-    entityManager
-        .createNativeQuery("INSERT INTO booking VALUES (?, ?, 'entry')")
-        .setParameter(1, UUID.randomUUID().toString())
-        .setParameter(2, customer)
-        .executeUpdate();
+    if (!steps.startsWith("idle")) {
+      entityManager
+          .createNativeQuery("INSERT INTO booking VALUES (?, ?, 'entry')")
+          .setParameter(1, UUID.randomUUID().toString())
+          .setParameter(2, customer)
+          .executeUpdate();
+    }
     Response result = null;
     for (String step : steps.split(",", -1)) {
       switch (step) {
+        case "idle" -> {} // As the first step, it leaves the booking out.
         case "created" -> servlet.setStatus(201);
         case "location" -> servlet.setHeader("Location", "https://bank.example/bookings/1");
         case "links" -> {

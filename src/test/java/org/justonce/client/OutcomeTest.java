@@ -48,6 +48,7 @@ class OutcomeTest {
           Map.entry("retry-rotate", problem(409, "try-later", true, "rotate")),
           Map.entry("reused", problem(409, "idempotency-key-reused", false, "rotate")),
           Map.entry("reused-422", problem(422, "idempotency-key-reused", false, "rotate")),
+          Map.entry("taken", problem(409, "idempotency-key-taken", false, "reuse")),
           Map.entry("expired", problem(410, "idempotency-key-expired", false, "rotate")),
           Map.entry("401", problem(401, "unauthenticated", false, "fix")),
           Map.entry("408", problem(408, "request-timeout", true, "fix")),
@@ -114,6 +115,11 @@ class OutcomeTest {
   })
   void aRejectionEndsTheCallAndNoNewKeyIsSent(String responses, int attempts) {
     assertOutcome(responses, REFUSED, attempts);
+  }
+
+  @Test
+  void aKeyThatWasUsedWithOtherCredentialsLeavesTheOutcomeUnknown() {
+    assertOutcome("taken", UNKNOWN, 1);
   }
 
   @ParameterizedTest

@@ -43,7 +43,6 @@ class ReflectionCheckTest {
 
   @ParameterizedTest
   @CsvSource({
-    "library/java/org/justonce/library/EntityWrites, library/java/org/justonce/library/EntityWrites",
     "main/java/org/justonce/broker/ArtemisActivation, main/java/org/justonce/broker/ArtemisCheck",
     "main/java/org/justonce/broker/ArtemisPair, main/java/org/justonce/broker/ArtemisCheck"
   })

@@ -159,7 +159,6 @@ class SettingTest {
     defaults.removeIf(
         match ->
             warDefaults.stream().anyMatch(override -> override.group(1).equals(match.group(1))));
-    defaults.removeIf(match -> match.group(1).equals("justonce.idempotency.anonymous-keys"));
     defaults.addAll(warDefaults);
     defaults.addAll(
         find("name=\"(justonce[^\"]+)\" defaultValue=\"([^\"]*)\"", Path.of("liberty")));

@@ -13,6 +13,7 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Response;
 import java.util.Collections;
 import java.util.Enumeration;
 import javax.naming.InitialContext;
@@ -49,6 +50,16 @@ public class PostResource {
     insertNoteAndSend(text);
   }
 
+  /** Writes nothing to the database. */
+  @POST
+  @Path("alarm")
+  @Idempotent
+  @Transactional
+  public Response sendAndReject(String text) {
+    sendMessage(text);
+    return Response.status(403).build();
+  }
+
   @POST
   @Path("inbox")
   public void sendOnce(String text) {
@@ -57,6 +68,10 @@ public class PostResource {
 
   private void insertNoteAndSend(String text) {
     keep(text);
+    sendMessage(text);
+  }
+
+  private static void sendMessage(String text) {
     try (JMSContext jms = connect()) {
       jms.createProducer()
           .setDisableMessageID(true)

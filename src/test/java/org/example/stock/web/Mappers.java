@@ -46,6 +46,23 @@ public final class Mappers {
     }
   }
 
+  /** A checked exception that is mapped to its status. */
+  public static class RejectedException extends Exception {
+    private final int status;
+
+    RejectedException(int status) {
+      this.status = status;
+    }
+  }
+
+  @Provider
+  public static class Rejected implements ExceptionMapper<RejectedException> {
+    @Override
+    public Response toResponse(RejectedException thrown) {
+      return Response.status(thrown.status).build();
+    }
+  }
+
   public static class BrokenScaleError extends Error {}
 
   @Provider

@@ -31,7 +31,7 @@ public record Script(List<Step> steps, Ending ending) {
   /** The final response or exception. */
   public enum Ending {
     RETURN_204,
-    RETURN_403, // A status that is not stored.
+    RETURN_403, // A status that is stored only if the operation has written.
     CREATED,
     RETURN_402,
     THROW_303,

@@ -47,6 +47,7 @@ class NamesPromiseTest {
   private static final Set<String> REMOVED_NAMES =
       Set.of(
           "justonce.approval.strict",
+          "justonce.idempotency.anonymous-keys",
           "justonce.idempotency.compatibility",
           "justonce.outbox.async-factory",
           "justonce.outbox.senders");

@@ -125,7 +125,8 @@ class GatewayRetriesIT {
 
     anonymous.post(path, "{}").key(id).header("Justonce-Client", "bob").send().assertStatus(201);
     assertThat(anonymous.post(path, "{}").key(id).send().isReplay()).isTrue();
-    assertThat(app.as("bob.1").post(path, "{}").key(id).send().status()).isEqualTo(409);
+    assertThat(app.as("bob.1").post(path, "{}").key(id).send().summary())
+        .isEqualTo("409 idempotency-key-taken");
     anonymous.post(path, "{}").key(id).header("X-Api-Key", "b").send().assertStatus(409);
     assertThat(anonymous.get(path).send().status()).isEqualTo(401);
     assertThat(anonymous.post("/gateway/own/logins/" + id, "{}").send().status()).isEqualTo(401);

@@ -119,9 +119,13 @@ record Differential(
   }
 
   /** Allows only the differences that the manual names under "What a key changes". */
-  private static boolean isAsDocumented(Script script, Result unkeyed, Result keyed) {
+  private boolean isAsDocumented(Script script, Result unkeyed, Result keyed) {
     boolean markedForRollback = script.steps().stream().anyMatch(ROLLBACK_STEPS::contains);
-    if (!markedForRollback && !script.ending().name().startsWith("THROW")) {
+    boolean endsInARollback =
+        script.ending() == Ending.THROW_CHECKED
+            ? keyRequired
+            : script.ending().name().startsWith("THROW");
+    if (!markedForRollback && !endsInARollback) {
       return unkeyed.status < 500 && keyed.equals(unkeyed);
     }
     boolean isRejection = unkeyed.status >= 400 && unkeyed.status < 500;

@@ -36,6 +36,17 @@ class EarOnLibertyIT extends EarContract {
   @Test
   @Tag("proof")
   @Order(OTHER_LAYOUTS_ORDER)
+  void withTheServletFilterAnErrorPageIsStoredOnlyAfterAWrite() throws IOException {
+    StockClient stock = deploy(StockArchive.war("attempts"));
+
+    stock.assertAttempts("", "JDBC servlet 403", true, 2);
+    stock.assertAttempts("", "READ servlet 403", false, 0);
+    stock.assertAttempts("/leased", "NOTHING servlet 429", false, 0);
+  }
+
+  @Test
+  @Tag("proof")
+  @Order(OTHER_LAYOUTS_ORDER)
   void theLibraryMayBeAnEjbModule() throws IOException {
     StockClient stock = deploy(StockArchive.EarLayout.LIBRARY_AS_MODULE);
 

@@ -80,6 +80,17 @@ class SecondResourceOnLibertyIT extends SecondResourceContract {
   }
 
   @Test
+  void withXaAMessageThatIsSentWithARejectionIsSentOnce() {
+    String text = UUID.randomUUID().toString();
+    Call call = postToXaApplication("/post/alarm", text).key(text);
+
+    call.send().assertStatus(403);
+
+    assertThat(call.send().assertStatus(403).isReplay()).isTrue();
+    await().untilAsserted(() -> assertThat(queuedMessageCount(text)).isEqualTo("1"));
+  }
+
+  @Test
   void objectMessagesAreDeduplicatedByTheApplicationsOwnId() {
     String text = UUID.randomUUID().toString();
     for (String path : List.of("/post", "/post", "/post/take", "/post/take")) {

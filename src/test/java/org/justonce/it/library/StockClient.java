@@ -47,6 +47,13 @@ record StockClient(AppServer server, Rows rows, String root) {
       return stock.rows.events(name, "item.stocked");
     }
 
+    /** Returns how many wrong PINs are counted: by added items, raised versions or events. */
+    long countedAttempts() {
+      return addedItemCount()
+          + stock.rows.count("SELECT version - 1 FROM item WHERE id = ?::bigint", firstItemId)
+          + stock.rows.count("SELECT COUNT(*) FROM outbox WHERE stream LIKE ?", name + "%");
+    }
+
     /** Returns a POST to the operation that reads a form from the servlet request. */
     Call postForm() {
       return post("items", "/form", "name=tea")
@@ -135,6 +142,20 @@ record StockClient(AppServer server, Rows rows, String root) {
         .isSubsetOf("200", "409 idempotency-request-in-progress");
     assertThat(shelf.addedItemCount()).isEqualTo(1);
     assertThat(shelf.post(resource, "/new", "").key(shelf.name()).send().isReplay()).isTrue();
+  }
+
+  /** Sends a wrong PIN twice with one key, and once with another. */
+  void assertAttempts(String operation, String attempt, boolean replayed, int counted) {
+    Shelf shelf = newShelf();
+    List<Answer> responses =
+        Stream.of("a", "a", "b")
+            .map(key -> shelf.post("attempts", operation, attempt).key(key + shelf.name()).send())
+            .toList();
+
+    String name = attempt + " " + operation;
+    assertThat(responses).as(name).map(Answer::status).allMatch(s -> attempt.endsWith(" " + s));
+    assertThat(shelf.countedAttempts()).as(name).isEqualTo(counted);
+    assertThat(responses).as(name).map(Answer::isReplay).containsExactly(false, replayed, false);
   }
 
   /** Sends 32 identical messages, and asserts that they add one row and one event. */

@@ -213,17 +213,69 @@ abstract class StockContract {
     "RETURN_204, Coder, 503, false, false",
     "RETURN_204, Inner, 503, false, false",
     "THROW_CHECKED, Coder, 503, false, false",
-    "RETURN_403, Coder, 403, false, false",
-    "RETURN_403, Coder, 202, false, false",
-    "RETURN_403, Usual, 404, false, false"
+    "CREATED, Coder, 403, true, true",
+    "RETURN_403, Coder, 503, false, false",
+    "RETURN_403, Coder, 403, true, true",
+    "RETURN_403, Coder, 202, true, true",
+    "RETURN_403, Usual, 404, true, true"
   })
-  void anOperationCommitsOnlyIfItsOwnStatusAndThatOfTheFiltersAreStored(
+  void anOperationCommitsUnlessAFilterRespondsWithAServerError(
       String ending, String filter, int status, boolean replayed, boolean saved) {
     StockClient.Shelf shelf = defaultDeployment.newShelf();
     Call call =
         shelf.post("items", "", "ADD " + ending).header("Status-" + filter, String.valueOf(status));
 
     assertOutcome(shelf, call, status, replayed, saved);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"PERSIST", "PERSIST_AND_FLUSH", "CHANGE", "JPQL", "SQL", "JDBC", "OUTBOX"})
+  void aWrongPinIsCountedOncePerKeyHoweverItIsWritten(String way) {
+    for (String operation : List.of("", "/leased", "/key-required")) {
+      defaultDeployment.assertAttempts(operation, way + " status 403", true, 2);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"status", "entity", "servlet", "checked"})
+  void aWrongPinIsCountedOncePerKeyHoweverItIsRejected(String response) {
+    for (int status : List.of(401, 403, 408, 425, 429)) {
+      defaultDeployment.assertAttempts("", "PERSIST %s %d".formatted(response, status), true, 2);
+    }
+    defaultDeployment.assertAttempts("/leased", "JDBC " + response + " 429", true, 2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"status", "entity", "servlet", "checked"})
+  void aRejectionThatWroteNothingFreesTheKey(String response) {
+    for (String operation : List.of("", "/leased", "/key-required")) {
+      defaultDeployment.assertAttempts(operation, "NOTHING " + response + " 401", false, 0);
+      defaultDeployment.assertAttempts(operation, "READ " + response + " 429", false, 0);
+    }
+  }
+
+  @Test
+  void aLockIsNotAWrite() {
+    defaultDeployment.assertAttempts("", "LOCK status 403", false, 0);
+  }
+
+  @Test
+  void anObserverThatCountsAfterTheCommitCountsEachAttempt() {
+    defaultDeployment.assertAttempts("", "AFTER_SUCCESS status 403", false, 3);
+  }
+
+  @Test
+  void aCheckedExceptionRollsBackOnlyWhereTheKeyIsRequired() {
+    defaultDeployment.assertAttempts("", "PERSIST checked 422", true, 2);
+    defaultDeployment.assertAttempts("/key-required", "PERSIST checked 422", true, 0);
+    defaultDeployment.assertAttempts("/key-required", "PERSIST checked 403", false, 0);
+  }
+
+  @Test
+  void aServerErrorRollsBackAlsoAfterACheckedException() {
+    defaultDeployment.assertAttempts("", "PERSIST checked 503", false, 0);
+    defaultDeployment.assertAttempts("", "JDBC status 503", false, 0);
   }
 
   /** Sends the request twice with one key, and asserts whether it has changed the shelf. */
@@ -463,6 +515,22 @@ abstract class StockContract {
     assertThat(send.apply("nobody").status()).isEqualTo(403);
     assertThat(send.apply("ann").text()).isEqualTo(annsResponse);
     assertThat(shelf.addedItemCount()).isEqualTo(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Authorization", "Cookie", "X-Api-Key"})
+  void aCallerWithoutAPrincipalGetsAReplayOnlyWithTheSameCredentials(String header) {
+    StockClient.Shelf shelf = defaultDeployment.newShelf();
+    Function<String, Answer> send =
+        token -> shelf.post("items", "/new", "").key(shelf.name()).header(header, token).send();
+
+    send.apply("token=ann").assertStatus(200);
+    Answer rejection = send.apply("token=bob");
+
+    assertThat(rejection.summary()).isEqualTo("409 idempotency-key-taken");
+    assertThat(rejection.json().getString("keyAction")).isEqualTo("reuse");
+    assertThat(send.apply("token=ann").isReplay()).isTrue();
+    assertThat(shelf.addedItemCount()).isOne();
   }
 
   @Test
