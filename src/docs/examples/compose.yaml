@@ -51,7 +51,7 @@ services:
     stop_grace_period: 1m
 
   artemis:
-    image: apache/artemis:2.57.0
+    image: apache/artemis:2.58.0
     restart: unless-stopped
     # The image copies etc-override only when it creates the broker. This applies later changes too.
     entrypoint: [bash, -ec, "if [ -d etc ]; then cp etc-override/* etc/; fi; exec /docker-run.sh run"]
