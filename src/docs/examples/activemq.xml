@@ -15,6 +15,12 @@
               <individualDeadLetterStrategy queuePrefix="DLQ." processNonPersistent="true" enableAudit="false"/>
             </deadLetterStrategy>
           </policyEntry>
+          <!-- and one for the events that a subscriber's client gives up -->
+          <policyEntry topic="justonce.>">
+            <deadLetterStrategy>
+              <individualDeadLetterStrategy topicPrefix="DLQ." enableAudit="false"/>
+            </deadLetterStrategy>
+          </policyEntry>
           <!-- so many dead letters can be seen and sent again; the others move up -->
           <policyEntry queue="DLQ.>" maxPageSize="10000" maxBrowsePageSize="10000"/>
           <!-- a selector sees only one page of a queue. A reply that has expired is no dead letter -->
@@ -32,6 +38,7 @@
       <queue physicalName="DLQ.justonce.payment-results"/>
       <queue physicalName="DLQ.justonce.orders"/>
       <queue physicalName="DLQ.justonce.stock-movements"/>
+      <queue physicalName="DLQ.justonce.order-events"/>
       <topic physicalName="justonce.order-events"/>
     </destinations>
 

@@ -18,7 +18,9 @@
            maxRedeliveryCount="10"/>
     <queue id="DLQ"/>
     <!-- one for each sender that wants its replies on a fixed queue -->
-    <queue id="answers.partner"/>
+    <queue id="answers.partner" failedDeliveryPolicy="KEEP_TRYING"/>
+    <!-- an event waits for a subscriber that fails, however long -->
+    <topicSpace id="Default.Topic.Space" failedDeliveryPolicy="KEEP_TRYING"/>
   </messagingEngine>
   <!-- No listener for clients outside this server. For senders on other Liberty servers, enable it together with
        messagingSecurity-3.0; that is not tested -->

@@ -169,7 +169,16 @@
       <address-setting match="justonce.stock-movements">
         <send-to-dla-on-no-route>true</send-to-dla-on-no-route>
       </address-setting>
+      <address-setting match="justonce.order-events">
+        <!-- an event waits for a subscriber that fails, however long. A delay would let the next events overtake it -->
+        <max-delivery-attempts>-1</max-delivery-attempts>
+        <redelivery-delay>0</redelivery-delay>
+        <!-- each order is a message group; without buckets, each subscription would remember them all -->
+        <default-group-buckets>1024</default-group-buckets>
+      </address-setting>
       <address-setting match="answers.#">
+        <!-- a reply waits for a receiver that fails, however long -->
+        <max-delivery-attempts>-1</max-delivery-attempts>
         <!-- a reply that has expired is no dead letter -->
         <expiry-address/>
         <auto-create-queues>true</auto-create-queues>

@@ -251,22 +251,25 @@ components:
         messageId: {type: string, maxLength: 255, description: "the same on every retry; without it AMQP's message-id, or JMSMessageID"}
         JMSReplyTo: {type: string}
         JMSCorrelationID: {type: string, description: or bytes}
-        correlateBy: {enum: [JMSMessageID, messageId], description: the id that the reply carries as its JMSCorrelationID}
+        correlateBy: {enum: [JMSMessageID, messageId], description: the id that the reply carries as its JMSCorrelationID; any other value is rejected}
         charset: {type: string, description: of a bytes message that is not in UTF-8}
         traceparent: {type: string}
     ReplyHeaders:
       type: object
-      required: [status]
+      required: [status, messageId]
       properties:
         status: {type: integer, description: of HTTP}
         JMSCorrelationID: {type: string, description: "as correlateBy says, else that of the request, else its JMSMessageID or, if the server is set to that, its messageId"}
-        messageId: {type: string, description: that of the request}
+        messageId: {type: string, description: the request's message id}
+        justonceRepeated: {type: boolean, description: present if the request was repeated}
         traceparent: {type: string}
     EventHeaders:
       type: object
-      required: [id, type]
+      required: [id, messageId, JMSXGroupID, type]
       properties:
         id: {type: string}
+        messageId: {type: string, description: the same as id}
+        JMSXGroupID: {type: string, description: the order's id}
         type: {type: string}
         tenant: {type: string}
         traceparent: {type: string}

@@ -2967,10 +2967,10 @@ components:
     consumedQueue:
       name: queue
       in: query
-      description: the queue that the messages came from, by its default name
+      description: the queue or topic that the messages came from, by its default name; `answers` for all reply queues
       schema:
         type: string
-        enum: [justonce.payment-results, justonce.orders, justonce.stock-movements]
+        enum: [justonce.payment-results, justonce.orders, justonce.stock-movements, justonce.order-events, answers]
         default: justonce.payment-results
     deadLetterId:
       name: id
@@ -4062,7 +4062,10 @@ components:
         brokersId:
           type: [string, "null"]
           description: "`JMSMessageID`; null if the sender set none"
-        queue: {type: string, description: the queue where it failed and to which it is sent again}
+        queue: {type: string, description: the queue or topic where it failed and to which it is sent again}
+        recipient:
+          type: [string, "null"]
+          description: for an event or a reply, the subscription or reply queue that gave it up; otherwise null
         sentAt: {type: string, format: date-time}
         expiredAt:
           type: [string, "null"]

@@ -11,19 +11,21 @@ import org.justonce.platform.CommonProblem;
 import org.justonce.platform.ProblemException;
 import org.justonce.provider.inbound.PaymentResultsListener;
 
-/** The JMS queues that this application consumes. */
+/** The JMS destinations whose dead letters operators see. */
 public final class ConsumedQueues {
 
   private ConsumedQueues() {}
 
-  /** Returns all consumed queues, starting with the queue of payment results. */
+  /** Returns the input queues, starting with payment results, then the topic and the replies. */
   public static List<ConsumedQueue> all() {
-    return Stream.of(
-            PaymentResultsListener.CONSUMER,
-            OrdersListener.CONSUMER,
-            StockMovementsListener.CONSUMER)
-        .map(Destinations.configured()::queue)
-        .toList();
+    Destinations names = Destinations.configured();
+    Stream<ConsumedQueue> inputs =
+        Stream.of(
+                PaymentResultsListener.CONSUMER,
+                OrdersListener.CONSUMER,
+                StockMovementsListener.CONSUMER)
+            .map(names::queue);
+    return Stream.concat(inputs, names.outbound().stream()).toList();
   }
 
   /**

@@ -67,10 +67,12 @@ public class DeadLetterFigures {
     List<Dead> found = new ArrayList<>();
     for (ConsumedQueue queue : ConsumedQueues.all()) {
       OptionalInt counted = letters.count(queue, MOST);
-      sum +=
-          counted.isPresent()
-              ? counted.getAsInt() + unreadable.messageIds(queue).size()
-              : Double.NaN;
+      if (counted.isPresent()) {
+        sum += counted.getAsInt() + unreadable.messageIds(queue).size();
+      } else if (queue.kind() == ConsumedQueue.Kind.QUEUE) {
+        // Only these show that the broker is away: the others need not have a dead-letter queue.
+        sum = Double.NaN;
+      }
       if (counted.orElse(0) > 0) {
         found.add(new Dead(queue, counted.getAsInt(), firstSentAt(queue)));
       }

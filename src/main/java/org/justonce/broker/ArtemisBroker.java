@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.apache.activemq.artemis.api.core.QueueConfiguration;
 import org.apache.activemq.artemis.api.core.RoutingType;
 import org.apache.activemq.artemis.api.core.SimpleString;
@@ -12,6 +13,7 @@ import org.apache.activemq.artemis.core.config.Configuration;
 import org.apache.activemq.artemis.core.config.CoreAddressConfiguration;
 import org.apache.activemq.artemis.core.config.impl.ConfigurationImpl;
 import org.apache.activemq.artemis.core.config.impl.SecurityConfiguration;
+import org.apache.activemq.artemis.core.postoffice.QueueBinding;
 import org.apache.activemq.artemis.core.security.Role;
 import org.apache.activemq.artemis.core.server.ActivateCallback;
 import org.apache.activemq.artemis.core.server.ActiveMQServer;
@@ -34,6 +36,11 @@ final class ArtemisBroker {
   /** In percent of the disk; beyond it the broker blocks its producers. */
   private static final int MAX_DISK_USAGE = 98;
 
+  /** Without buckets, a subscription would remember the message group of every order. */
+  static final int GROUP_BUCKETS = 1024;
+
+  private static final int UNLIMITED = -1;
+
   private static final int STOP_SECONDS = 10;
 
   private final EmbeddedActiveMQ server = new EmbeddedActiveMQ();
@@ -46,7 +53,7 @@ final class ArtemisBroker {
       server.setSecurityManager(users(settings));
       server.createActiveMQServer();
       server.getActiveMQServer().registerActivateCallback(end());
-
+      server.getActiveMQServer().registerActivateCallback(groupBuckets(topic(settings)));
     } catch (Exception e) {
       throw new IllegalStateException("Cannot configure the embedded broker", e);
     }
@@ -88,6 +95,30 @@ final class ArtemisBroker {
     } catch (Exception e) {
       throw new IllegalStateException("Cannot stop the embedded broker", e);
     }
+  }
+
+  /** A subscription keeps the settings of its creation, so older ones get their buckets here. */
+  private ActivateCallback groupBuckets(String topic) {
+    return new ActivateCallback() {
+      @Override
+      public void activated() {
+        server
+            .getActiveMQServer()
+            .getPostOffice()
+            .getAllBindings()
+            .filter(binding -> binding.getAddress().toString().equals(topic))
+            .forEach(
+                binding -> {
+                  if (binding instanceof QueueBinding subscription) {
+                    subscription.getQueue().setGroupBuckets(GROUP_BUCKETS);
+                  }
+                });
+      }
+    };
+  }
+
+  private static String topic(EmbeddedBroker.Settings settings) {
+    return settings.destinations().topic().orElse("justonce.order-events");
   }
 
   /** Told of the end, whoever has stopped the broker. */
@@ -146,11 +177,16 @@ final class ArtemisBroker {
       configuration.addAddressSetting(
           queue.queue(), addressSettings(settings, names.deadLetters(queue)));
     }
-    for (String deadLetters : queues.stream().map(names::deadLetters).distinct().toList()) {
+    for (String deadLetters :
+        Stream.concat(queues.stream(), names.outbound().stream())
+            .map(names::deadLetters)
+            .distinct()
+            .toList()) {
       addQueue(configuration, deadLetters);
       configuration.addAddressSetting(deadLetters, settingsOfDeadLetters());
     }
-    addTopic(configuration, names.topic().orElse("justonce.order-events"));
+    addTopic(configuration, topic(settings));
+    configuration.addAddressSetting(topic(settings), settingsOfEvents());
   }
 
   private static AddressSettings addressSettings(
@@ -168,12 +204,21 @@ final class ArtemisBroker {
 
   /** A dead letter that was not sent again after all stays where it is, and is seen at once. */
   private static AddressSettings settingsOfDeadLetters() {
-    return new AddressSettings().setMaxDeliveryAttempts(-1).setRedeliveryDelay(0);
+    return new AddressSettings().setMaxDeliveryAttempts(UNLIMITED).setRedeliveryDelay(0);
+  }
+
+  /** An event waits until its subscriber takes it. A delay would let the next events overtake. */
+  private static AddressSettings settingsOfEvents() {
+    return new AddressSettings()
+        .setMaxDeliveryAttempts(UNLIMITED)
+        .setRedeliveryDelay(0)
+        .setDefaultGroupBuckets(GROUP_BUCKETS);
   }
 
   /** Whoever waits for answers makes its queue by waiting; they stay while it is away. */
   private static AddressSettings settingsOfAnswers() {
     return new AddressSettings()
+        .setMaxDeliveryAttempts(UNLIMITED)
         .setAutoCreateAddresses(true)
         .setAutoCreateQueues(true)
         .setAutoDeleteAddresses(false)

@@ -2,10 +2,12 @@ package org.justonce.broker;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.apache.activemq.artemis.api.core.ActiveMQException;
 import org.apache.activemq.artemis.api.core.ActiveMQQueueMaxConsumerLimitReached;
 import org.apache.activemq.artemis.api.core.ActiveMQSecurityException;
+import org.apache.activemq.artemis.api.core.QueueConfiguration;
 import org.apache.activemq.artemis.api.core.RoutingType;
 import org.apache.activemq.artemis.api.core.SimpleString;
 import org.apache.activemq.artemis.api.core.client.ClientSession;
@@ -25,6 +27,8 @@ record DestinationCheck(ClientSession session, CheckReport report) {
 
   private static final String REMEDY =
       "Create it as in examples/broker.xml, or correct JUSTONCE_MESSAGES_PREFIX or the name's setting";
+
+  private static final int NO_BUCKETS = -1;
 
   void run(CheckSettings settings) {
     if (!report.requireValid("queues", "MESSAGES_(PREFIX|\\w+_QUEUE)|OUTBOX_TOPIC")) {
@@ -91,10 +95,29 @@ record DestinationCheck(ClientSession session, CheckReport report) {
 
   private void checkTopic(String name) throws ActiveMQException {
     ClientSession.AddressQuery topic = session.addressQuery(SimpleString.of(name));
-    if (topic.isExists() && topic.isSupportsMulticast()) {
-      report.ok("topic " + name, "subscriptions: " + topic.getQueueNames().size());
-    } else {
+    if (!topic.isExists() || !topic.isSupportsMulticast()) {
       report.fail("topic " + name, "there is no multicast address of this name. " + REMEDY);
+      return;
+    }
+    report.ok("topic " + name, "subscriptions: " + topic.getQueueNames().size());
+    for (SimpleString subscription : topic.getQueueNames()) {
+      checkSubscription(session.queueQuery(subscription));
+    }
+  }
+
+  private void checkSubscription(ClientSession.QueueQuery queue) {
+    if (Objects.equals(queue.getGroupBuckets(), NO_BUCKETS)
+        && !Boolean.TRUE.equals(queue.isExclusive())) {
+      // An update that does not repeat the filter would remove the subscription's selector.
+      String update =
+          QueueConfiguration.of(queue.getName())
+              .setGroupBuckets(ArtemisBroker.GROUP_BUCKETS)
+              .setFilterString(queue.getFilterString())
+              .toJSON();
+      report.warn(
+          "subscription " + queue.getName(),
+          "the broker keeps each order's id in memory for it. In the broker's console, call updateQueue with "
+              + update);
     }
   }
 }

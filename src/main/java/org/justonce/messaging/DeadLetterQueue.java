@@ -4,6 +4,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.DeliveryMode;
+import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
 import jakarta.jms.JMSRuntimeException;
 import jakarta.jms.Message;
@@ -12,6 +13,7 @@ import jakarta.jms.MessageFormatException;
 import jakarta.jms.QueueBrowser;
 import jakarta.jms.ResourceAllocationException;
 import jakarta.jms.ResourceAllocationRuntimeException;
+import jakarta.jms.Session;
 import jakarta.transaction.Transactional;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -131,7 +133,7 @@ class DeadLetterQueue {
       boolean wantsMore = true;
       while (wantsMore && BrokerSession.hasMore(messages)) {
         Optional<DeadLetter.DeadMessage> letter =
-            readable((Message) messages.nextElement(), from.queue(), textLength)
+            readable((Message) messages.nextElement(), from, textLength)
                 .filter(found -> messageId == null || found.id().name().equals(messageId));
         if (letter.isPresent()) {
           List<DeadLetter.DeadMessage> page = passed ? behind : front;
@@ -156,12 +158,12 @@ class DeadLetterQueue {
    * cannot read itself.
    */
   private static Optional<DeadLetter.DeadMessage> readable(
-      Message message, String queue, int textLength) throws JMSException {
+      Message message, ConsumedQueue from, int textLength) throws JMSException {
     try {
-      Optional<DeadLetterId> id = message == null ? Optional.empty() : id(message);
+      Optional<DeadLetterId> id = message == null ? Optional.empty() : id(message, from);
       return id.isEmpty()
           ? Optional.empty()
-          : Optional.of(read(message, id.get(), queue, textLength));
+          : Optional.of(read(message, id.get(), from.queue(), textLength));
     } catch (MessageFormatException | IndexOutOfBoundsException | IllegalArgumentException e) {
       LOG.warn("Cannot read a dead letter; leaving it out of the list", e);
       return Optional.empty();
@@ -177,7 +179,7 @@ class DeadLetterQueue {
   }
 
   /**
-   * Takes a message from the dead letters and sends it to the queue where it died, both or neither.
+   * Takes a message from the dead letters and sends it to where it died, both or neither.
    *
    * <p>Transaction: a new one, which holds the broker's session and nothing else. A crash before
    * its end leaves the message among the dead letters.
@@ -195,7 +197,7 @@ class DeadLetterQueue {
       if (message == null) {
         return false;
       }
-      sender.send(jms.session(), from.queue(), message);
+      sender.send(jms.session(), destination(jms.session(), from, message), message);
       return true;
     } catch (ResourceAllocationRuntimeException | ResourceAllocationException e) {
       LOG.warn("The broker has no room for a dead letter that is sent again", e);
@@ -220,10 +222,35 @@ class DeadLetterQueue {
     }
   }
 
+  private static Destination destination(Session jms, ConsumedQueue from, Message message)
+      throws JMSException {
+    return switch (from.kind()) {
+      case QUEUE -> jms.createQueue(from.queue());
+      case TOPIC -> jms.createTopic(from.queue());
+      case QUEUE_PREFIX -> jms.createQueue(message.getStringProperty(ORIGINAL_ADDRESS));
+    };
+  }
+
   private String selector(ConsumedQueue from) {
-    return "(%1$s = %4$s OR %1$s IS NULL AND (%2$s = %4$s OR %3$s = %4$s OR %2$s IS NULL AND %3$s IS NULL))"
-            .formatted(ORIGINAL_QUEUE, ORIGINAL_ADDRESS, PROBLEM_DESTINATION, literal(from.queue()))
-        + exclusions.getOrDefault(from, "");
+    return "(" + diedAt(from) + ")" + exclusions.getOrDefault(from, "");
+  }
+
+  /** In a shared queue, a message of unknown origin is no event: subscribers must not get it. */
+  private static String diedAt(ConsumedQueue from) {
+    String name = literal(from.queue());
+    return switch (from.kind()) {
+      case QUEUE ->
+          "%1$s = %4$s OR %1$s IS NULL AND (%2$s = %4$s OR %3$s = %4$s OR %2$s IS NULL AND %3$s IS NULL)"
+              .formatted(ORIGINAL_QUEUE, ORIGINAL_ADDRESS, PROBLEM_DESTINATION, name);
+      case TOPIC ->
+          ORIGINAL_ADDRESS
+              + " = "
+              + name
+              + (Destinations.configured().hasOwnDeadLetterQueues()
+                  ? " OR " + ORIGINAL_ADDRESS + " IS NULL"
+                  : "");
+      case QUEUE_PREFIX -> ORIGINAL_ADDRESS + " LIKE " + literal(from.queue() + ".%");
+    };
   }
 
   private String selector(ConsumedQueue from, DeadLetterId id) {
@@ -234,6 +261,9 @@ class DeadLetterQueue {
     if (id.number() != null) {
       selector.append(" AND " + ORIGINAL_NUMBER + " = ").append(id.number());
     }
+    if (id.recipient() != null) {
+      selector.append(" AND " + ORIGINAL_QUEUE + " = ").append(literal(id.recipient()));
+    }
     return selector.toString();
   }
 
@@ -242,16 +272,20 @@ class DeadLetterQueue {
   }
 
   /** Empty for a message that nothing tells from others: one that was sent here, and never died. */
-  private static Optional<DeadLetterId> id(Message message) throws JMSException {
+  private static Optional<DeadLetterId> id(Message message, ConsumedQueue from)
+      throws JMSException {
     Long number = message.getObjectProperty(ORIGINAL_NUMBER) instanceof Long given ? given : null;
     // Artemis gives an AMQP message another JMSMessageID at each look
     String brokersId =
         number != null && message.propertyExists(MessageOrigin.AMQP_ID_PROPERTY)
             ? null
             : message.getJMSMessageID();
+    String recipient =
+        from.kind() == ConsumedQueue.Kind.QUEUE ? null : message.getStringProperty(ORIGINAL_QUEUE);
     return brokersId == null && number == null
         ? Optional.empty()
-        : Optional.of(new DeadLetterId(brokersId, number, MessageIdentity.of(message).name()));
+        : Optional.of(
+            new DeadLetterId(brokersId, number, MessageIdentity.of(message).name(), recipient));
   }
 
   private static DeadLetter.DeadMessage read(

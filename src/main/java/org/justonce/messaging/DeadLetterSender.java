@@ -5,6 +5,7 @@ import jakarta.enterprise.concurrent.ManagedScheduledExecutorService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.jms.BytesMessage;
+import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageProducer;
@@ -46,7 +47,7 @@ class DeadLetterSender {
    *     seconds; the transaction must be rolled back
    * @throws ProblemException 413 when the resource adapter has dropped the message's body
    */
-  void send(Session jms, String queue, Message message) throws JMSException {
+  void send(Session jms, Destination to, Message message) throws JMSException {
     if (IdempotentReceiver.isOversized(message)) {
       throw new ProblemException(
           CommonProblem.PAYLOAD_TOO_LARGE,
@@ -56,11 +57,11 @@ class DeadLetterSender {
     try (MessageProducer producer = jms.createProducer(null)) {
       producer.setDeliveryMode(message.getJMSDeliveryMode());
       producer.setPriority(Math.min(message.getJMSPriority(), HIGHEST_PRIORITY));
-      SendLimit.run(SEND_TIMEOUT, timer, () -> producer.send(jms.createQueue(queue), message));
+      SendLimit.run(SEND_TIMEOUT, timer, () -> producer.send(to, message));
     }
   }
 
-  /** Removes the broker's properties, and preserves the message's ids and charset. */
+  /** Removes the broker's properties, and preserves the ids, the charset and an event's group. */
   private void prepare(Message message) throws JMSException {
     Map<String, Object> properties = applicationProperties(message);
     String jmsMessageId = message.getJMSMessageID();
@@ -73,6 +74,10 @@ class DeadLetterSender {
       properties.put(
           MessageOrigin.ORIGINAL_ID_PROPERTY,
           Objects.toString(MessageOrigin.nativeId(message), ""));
+    }
+    String group = message.getStringProperty(WaitingEvent.GROUP_PROPERTY);
+    if (group != null && ReceivedEvent.id(message).isPresent()) {
+      properties.put(WaitingEvent.GROUP_PROPERTY, group);
     }
     if (message instanceof BytesMessage) {
       DeclaredCharset.of(message)

@@ -124,7 +124,10 @@ public class DeadLetters {
             CommonProblem.BUSY, "The broker lists the message but does not deliver it.");
       }
     }
-    return isKnown(from.consumer(), id) ? Redrive.NOT_DEAD : Redrive.UNKNOWN;
+    // What another application consumes leaves no row in this database.
+    return from.kind() != ConsumedQueue.Kind.QUEUE || isKnown(from.consumer(), id)
+        ? Redrive.NOT_DEAD
+        : Redrive.UNKNOWN;
   }
 
   /**

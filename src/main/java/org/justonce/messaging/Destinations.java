@@ -1,9 +1,12 @@
 package org.justonce.messaging;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
+import org.justonce.messaging.ConsumedQueue.Kind;
 
 /**
  * Resolves the names of the queues and the topic. Each name has its own setting, and is prefixed
@@ -41,10 +44,27 @@ public final class Destinations {
     return settings.apply("justonce.outbox.topic").map(prefix()::concat);
   }
 
+  /** Returns where others consume what this application sends: its topic, and the reply queues. */
+  public List<ConsumedQueue> outbound() {
+    return Stream.concat(
+            topic().map(name -> new ConsumedQueue("order-events", name, Kind.TOPIC)).stream(),
+            Stream.of(new ConsumedQueue("replies", "answers", Kind.QUEUE_PREFIX)))
+        .toList();
+  }
+
   /** Returns the dead-letter queue's name. A name built from the queue's already has the prefix. */
   public String deadLetters(ConsumedQueue queue) {
-    String pattern = settings.apply("justonce.messages.dead-letter-queue").orElse("DLQ");
-    return pattern.contains("{queue}") ? queue.deadLetters(pattern) : prefix() + pattern;
+    String pattern = deadLetterPattern();
+    return hasOwnDeadLetterQueues() ? queue.deadLetters(pattern) : prefix() + pattern;
+  }
+
+  /** Whether each destination has a dead-letter queue of its own. */
+  boolean hasOwnDeadLetterQueues() {
+    return deadLetterPattern().contains("{queue}");
+  }
+
+  private String deadLetterPattern() {
+    return settings.apply("justonce.messages.dead-letter-queue").orElse("DLQ");
   }
 
   private String prefix() {

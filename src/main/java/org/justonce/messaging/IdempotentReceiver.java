@@ -34,7 +34,9 @@ import org.justonce.platform.TraceContext;
  * committed, or it was a duplicate. When it throws, nothing is committed but the reason of the
  * failure, as a row; the listener lets the exception pass, so that the broker delivers again after
  * its delay, and moves the message to the dead letters after its last attempt. While the database
- * is down or takes no writes, the call waits with the message in hand.
+ * is down or takes no writes, the call waits with the message in hand. After an {@link Outbox}'s
+ * event has failed, it waits for up to five seconds before it throws, so that the broker needs no
+ * delay, which would change the order of the events.
  *
  * <p>Sources: [1] Hohpe, Woolf: Enterprise Integration Patterns, "Idempotent Receiver".
  */
@@ -43,6 +45,9 @@ public class IdempotentReceiver {
 
   /** The string property with the sender's message id; {@code JMSMessageID} counts without it. */
   public static final String MESSAGE_ID = "messageId";
+
+  /** The property of a reply that Justonce sends again, because its request was repeated. */
+  public static final String REPEATED = "justonceRepeated";
 
   private static final String DELIVERY_COUNT = "JMSXDeliveryCount";
 
@@ -97,7 +102,8 @@ public class IdempotentReceiver {
    * properties {@code traceparent} and {@code tracestate} tell of.
    *
    * <p>A delivery of the same message that comes meanwhile waits for this one: it is a duplicate if
-   * this one commits, and takes its place if this one rolls back.
+   * this one commits, and takes its place if this one rolls back. An {@link Outbox}'s event is
+   * recognised by its id alone.
    *
    * <p>Transaction: that of the listener is suspended, since the broker's session must be no part
    * of the effect's. The effect, or what is done for a duplicate, runs in one of its own, with the
@@ -119,19 +125,31 @@ public class IdempotentReceiver {
         failureKey -> {
           Delivery delivery = readOrNameTheOtherForm(consumer, message);
           CallContext.current().message(delivery.messageId());
-          Delivery withoutSender =
-              new Delivery(consumer, MessageOrigin.of(message).id(), delivery.body());
+          List<String> earlierIds = MessageOrigin.earlierInboxIds(message);
           take(
               () ->
-                  !withoutSender.equals(delivery) && inbox.hasTaken(withoutSender)
-                      ? withoutSender
-                      : delivery,
+                  earlierIds.stream()
+                      .map(id -> new Delivery(consumer, id, delivery.body()))
+                      .filter(inbox::hasTaken)
+                      .findFirst()
+                      .orElse(delivery),
+              mayRepeatWithAnotherBody(message),
               known -> apply(known, effect),
               known -> {
                 onDuplicate.accept(known);
                 failures.forget(delivery);
               });
         });
+  }
+
+  /**
+   * An event has another timestamp after a restore of its sender's database, and a reply has no
+   * metadata after their erasure. Justonce itself compares all bodies: it receives neither, and
+   * gives a duplicate the stored reply.
+   */
+  private boolean mayRepeatWithAnotherBody(Message message) throws JMSException {
+    return (message.propertyExists(REPEATED) || ReceivedEvent.id(message).isPresent())
+        && !standalone.isResolvable();
   }
 
   /** Justonce's own senders get the reason as a reply, and have no use for a Java method's name. */
@@ -205,8 +223,13 @@ public class IdempotentReceiver {
     } catch (Throwable e) {
       Exception failure = e instanceof Exception exception ? exception : new ExecutionException(e);
       MessageIdentity identity = failureKey.get() == null ? identity(message) : failureKey.get();
-      throw new DeliveryFailureReporter(failures, outcomes)
-          .report(consumer, message, identity, deliveryCount, failure);
+      DeliveryFailedException reported =
+          new DeliveryFailureReporter(failures, outcomes)
+              .report(consumer, message, identity, deliveryCount, failure);
+      if (!standalone.isResolvable()) {
+        ReceivedEvent.backOff(message, deliveryCount);
+      }
+      throw reported;
     }
   }
 
@@ -225,16 +248,24 @@ public class IdempotentReceiver {
     }
   }
 
+  void take(Supplier<Delivery> known, Consumer<Delivery> effect, Consumer<Delivery> onDuplicate) {
+    take(known, false, effect, onDuplicate);
+  }
+
   /**
    * A database that is down is no fault of the message: it is tried again when the database is
    * back, until it can write again or has granted a missing privilege, and when it has ended the
    * work at a time limit. A message whose own effect breaks the connection, or waits for a lock in
    * vain, again and again may be to blame itself.
    *
-   * @param known the delivery as the inbox knows it: it may have come before the broker named its
-   *     sender
+   * @param known the delivery as the inbox knows it, which may be under an earlier id
+   * @param byIdAlone whether a known id is a duplicate with any body
    */
-  void take(Supplier<Delivery> known, Consumer<Delivery> effect, Consumer<Delivery> onDuplicate) {
+  private void take(
+      Supplier<Delivery> known,
+      boolean byIdAlone,
+      Consumer<Delivery> effect,
+      Consumer<Delivery> onDuplicate) {
     AtomicInteger begun = new AtomicInteger();
     StoreOutage.Wait wait = null;
     try {
@@ -244,10 +275,13 @@ public class IdempotentReceiver {
           bulkhead.run(
               () -> {
                 Delivery delivery = known.get();
-                inbox.once(
-                    delivery,
-                    counted(begun, () -> effect.accept(delivery)),
-                    counted(begun, () -> onDuplicate.accept(delivery)));
+                Runnable first = counted(begun, () -> effect.accept(delivery));
+                Runnable duplicate = counted(begun, () -> onDuplicate.accept(delivery));
+                if (byIdAlone) {
+                  inbox.onceById(delivery, first, duplicate);
+                } else {
+                  inbox.once(delivery, first, duplicate);
+                }
               });
           break;
         } catch (RuntimeException e) {

@@ -88,7 +88,9 @@ public class Inbox {
   public <T> Optional<T> once(Delivery delivery, Supplier<T> effect) {
     AtomicReference<T> result = new AtomicReference<>();
     inTransaction.accept(
-        () -> apply(delivery, () -> result.set(Objects.requireNonNull(effect.get())), () -> {}));
+        () ->
+            apply(
+                delivery, true, () -> result.set(Objects.requireNonNull(effect.get())), () -> {}));
     return Optional.ofNullable(result.get());
   }
 
@@ -97,11 +99,19 @@ public class Inbox {
    * same transaction.
    */
   public void once(Delivery delivery, Runnable effect, Runnable onDuplicate) {
-    inTransaction.accept(() -> apply(delivery, effect, onDuplicate));
+    inTransaction.accept(() -> apply(delivery, true, effect, onDuplicate));
   }
 
-  private void apply(Delivery delivery, Runnable effect, Runnable onDuplicate) {
-    if (!claim(delivery)) {
+  /**
+   * As {@link #once(Delivery, Runnable, Runnable)}, but a known id is a duplicate with any body.
+   */
+  void onceById(Delivery delivery, Runnable effect, Runnable onDuplicate) {
+    inTransaction.accept(() -> apply(delivery, false, effect, onDuplicate));
+  }
+
+  private void apply(
+      Delivery delivery, boolean comparesBodies, Runnable effect, Runnable onDuplicate) {
+    if (!claim(delivery, comparesBodies)) {
       onDuplicate.run();
       return;
     }
@@ -135,7 +145,7 @@ public class Inbox {
   }
 
   /** Persists the delivery's entry. Returns false if the message is a duplicate. */
-  private boolean claim(Delivery delivery) {
+  private boolean claim(Delivery delivery, boolean comparesBodies) {
     // A database would store "?" for half a surrogate pair, so that different ids become one.
     if (!StandardCharsets.UTF_8
         .newEncoder()
@@ -152,7 +162,7 @@ public class Inbox {
       if (storedHash.isEmpty()) {
         continue; // The purge has deleted the entry since the insert.
       }
-      if (!entry.isDuplicateOf(storedHash.get())) {
+      if (comparesBodies && !entry.isDuplicateOf(storedHash.get())) {
         countNow.accept(MessageOutcome.ID_REUSED);
         throw new MessageIdReusedException(delivery);
       }

@@ -3,6 +3,7 @@ package org.justonce.messaging;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The sender of a message and the id that the sender gave it.
@@ -19,8 +20,38 @@ public record MessageOrigin(String sender, String id, String correlationId) {
   /** The property in which a resent dead letter keeps its original {@code JMSMessageID}. */
   static final String ORIGINAL_ID_PROPERTY = "justonceFirstMessageId";
 
-  /** Takes the id from {@link IdempotentReceiver#MESSAGE_ID}, AMQP or JMS, in that order. */
+  /** How the id begins that a broker gives a message at each send. */
+  private static final String JMS_ID_PREFIX = "ID:";
+
+  /**
+   * Takes the id from {@link IdempotentReceiver#MESSAGE_ID}, an outbox's event, AMQP or JMS, in
+   * that order. The event's id also beats a {@code JMSMessageID} that a resent dead letter has kept
+   * in that property.
+   */
   public static MessageOrigin of(Message message) throws JMSException {
+    MessageOrigin origin = ofHeaders(message);
+    return origin.id == null || origin.id.startsWith(JMS_ID_PREFIX)
+        ? ReceivedEvent.id(message)
+            .map(eventId -> new MessageOrigin(origin.sender, eventId, origin.correlationId))
+            .orElse(origin)
+        : origin;
+  }
+
+  /**
+   * Returns the other ids under which an inbox may have the message: the one from before the broker
+   * named its sender, and the {@code JMSMessageID} of an event that came without {@link
+   * IdempotentReceiver#MESSAGE_ID}.
+   */
+  static List<String> earlierInboxIds(Message message) throws JMSException {
+    String current = of(message).inboxId();
+    MessageOrigin origin = ofHeaders(message);
+    return Stream.of(origin.inboxId(), origin.id)
+        .filter(id -> id != null && !id.equals(current))
+        .distinct()
+        .toList();
+  }
+
+  private static MessageOrigin ofHeaders(Message message) throws JMSException {
     String sender = message.getStringProperty("justonceSender");
     String explicitId = message.getStringProperty(IdempotentReceiver.MESSAGE_ID);
     String amqpId = message.getStringProperty(AMQP_ID_PROPERTY);

@@ -2,7 +2,7 @@ package org.justonce.messaging;
 
 /** What has become of the wish to send a dead letter again. */
 public enum Redrive {
-  /** It was sent to the queue where it died. */
+  /** It was sent to the queue or topic where it died. */
   REDRIVEN,
 
   /**

@@ -35,6 +35,12 @@ public record WaitingEvent(
     String traceContext,
     Instant createdAt) {
 
+  /** The message property with the event's id. */
+  static final String ID_PROPERTY = "id";
+
+  /** The message property by which a broker gives all events of a stream to one consumer. */
+  static final String GROUP_PROPERTY = "JMSXGroupID";
+
   private static final Pattern DESTINATION =
       Pattern.compile("\\{\"destination\":\"(queue|topic):([!-~&&[^\"\\\\]]{1,255})\",");
 
@@ -88,10 +94,13 @@ public record WaitingEvent(
         : new OutgoingMessage(topic, true, duplicateId, null, properties(), payload);
   }
 
-  /** Of its message, for selectors and traces. */
+  /** Of its message, for inboxes, the broker's groups, selectors and traces. */
   private Map<String, String> properties() {
     Map<String, String> properties = new LinkedHashMap<>();
-    properties.put("id", id);
+    properties.put(IdempotentReceiver.MESSAGE_ID, id);
+    // IBM MQ would read the rest of such a name as a hexadecimal number.
+    properties.put(GROUP_PROPERTY, stream.startsWith("ID:") ? "stream " + stream : stream);
+    properties.put(ID_PROPERTY, id);
     properties.put("type", type);
     tenant().ifPresent(tenant -> properties.put("tenant", tenant));
     trace().ifPresent(trace -> trace.passTo(properties::put));

@@ -8,6 +8,7 @@ import jakarta.json.JsonObject;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Objects;
+import java.util.Optional;
 import org.justonce.application.json.NullableText;
 import org.justonce.application.json.StoredJson;
 import org.justonce.messaging.IdempotentReceiver;
@@ -21,13 +22,16 @@ import org.justonce.messaging.MessageOrigin;
  *
  * @param id for {@code JMSCorrelationID}; null for none
  * @param isBytes whether the id is the hexadecimal form of bytes
- * @param messageId the request's {@code messageId} property; null for none
+ * @param messageId the request's message id, which the reply repeats; null for none
  */
 record Correlation(String id, boolean isBytes, String messageId) {
   /** The property in which a request names the id that its sender waits for. */
   private static final String CORRELATE_BY = "correlateBy";
 
   private static final String JMS_MESSAGE_ID = "JMSMessageID";
+
+  private static final String INVALID_MODE =
+      "The property correlateBy must be JMSMessageID or messageId.";
 
   /** IBM MQ returns this many zero bytes for a message without a correlation id. */
   private static final int MQ_ID_BYTES = 24;
@@ -44,10 +48,9 @@ record Correlation(String id, boolean isBytes, String messageId) {
    * @param defaultMode {@code JMSMessageID} or {@code messageId}
    */
   static Correlation of(Message request, String defaultMode) throws JMSException {
-    String messageId = request.getStringProperty(IdempotentReceiver.MESSAGE_ID);
+    String messageId = MessageOrigin.of(request).id();
     String mode = request.getStringProperty(CORRELATE_BY);
-    if (!JMS_MESSAGE_ID.equalsIgnoreCase(mode)
-        && !IdempotentReceiver.MESSAGE_ID.equalsIgnoreCase(mode)) {
+    if (!isMode(mode)) {
       String correlationId = request.getJMSCorrelationID();
       if (correlationId != null && !correlationId.isEmpty()) {
         return new Correlation(correlationId, false, messageId);
@@ -62,6 +65,21 @@ record Correlation(String id, boolean isBytes, String messageId) {
     return JMS_MESSAGE_ID.equalsIgnoreCase(mode) && nativeId != null && !nativeId.isEmpty()
         ? new Correlation(nativeId, false, messageId)
         : new Correlation(MessageOrigin.of(request).correlationId(), false, messageId);
+  }
+
+  /** Returns why the request's {@code correlateBy} is invalid; empty if it is valid or absent. */
+  static Optional<String> faultOf(Message request) {
+    try {
+      String mode = request.getStringProperty(CORRELATE_BY);
+      return mode == null || isMode(mode) ? Optional.empty() : Optional.of(INVALID_MODE);
+    } catch (JMSException _) {
+      return Optional.of(INVALID_MODE);
+    }
+  }
+
+  private static boolean isMode(String value) {
+    return JMS_MESSAGE_ID.equalsIgnoreCase(value)
+        || IdempotentReceiver.MESSAGE_ID.equalsIgnoreCase(value);
   }
 
   private static byte[] correlationBytes(Message request) throws JMSException {

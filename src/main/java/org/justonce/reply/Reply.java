@@ -108,6 +108,12 @@ public class Reply {
 
   OutgoingMessage message() {
     return address()
-        .message(id + "-" + requestCount, status, body, TraceContext.ofStored(traceContext));
+        .message(
+            id + "-" + requestCount,
+            messageId,
+            requestCount > 1,
+            status,
+            body,
+            TraceContext.ofStored(traceContext));
   }
 }

@@ -67,12 +67,31 @@ record ReplyAddress(String destination, boolean isTopic, Correlation correlation
         .replaceFirst("");
   }
 
-  /** Builds the reply. The body must be a JSON object. */
+  /** Builds a reply that is not stored. The body must be a JSON object. */
   OutgoingMessage message(String deduplicationId, int status, String body, TraceContext trace) {
+    return message(deduplicationId, deduplicationId, false, status, body, trace);
+  }
+
+  /**
+   * Builds the reply.
+   *
+   * @param fallbackId the reply's message id, if the correlation does not have the request's
+   * @param isRepeated whether the request had this reply before
+   */
+  OutgoingMessage message(
+      String deduplicationId,
+      String fallbackId,
+      boolean isRepeated,
+      int status,
+      String body,
+      TraceContext trace) {
     Map<String, Object> properties = new HashMap<>();
     properties.put("status", status);
-    if (correlation.messageId() != null) {
-      properties.put(IdempotentReceiver.MESSAGE_ID, correlation.messageId());
+    properties.put(
+        IdempotentReceiver.MESSAGE_ID,
+        Objects.requireNonNullElse(correlation.messageId(), fallbackId));
+    if (isRepeated) {
+      properties.put(IdempotentReceiver.REPEATED, true);
     }
     trace.passTo(properties::put);
     String text = ReplyQueueName.dropsProperties(destination) ? withStatus(body, status) : body;

@@ -88,8 +88,10 @@ public class ReplyingInbox {
       Message message,
       Function<RequestDocument, C> parser,
       Function<C, CommandResult> effect) {
-    // A message without a usable id or body is rejected by a reply, or else becomes a dead letter.
+    // A message with unusable headers or body is rejected by a reply, or else becomes a dead
+    // letter.
     if (IdempotentReceiver.faultOf(message)
+        .or(() -> Correlation.faultOf(message))
         .filter(fault -> sendRejection(message, unusableProblem(message, fault)))
         .isPresent()) {
       return;
@@ -161,12 +163,28 @@ public class ReplyingInbox {
     AtomicReference<Optional<Reply>> owedReply = new AtomicReference<>(Optional.empty());
     try {
       receiver.receive(
-          consumer, message, effect, delivery -> owedReply.set(onDuplicate.apply(delivery)));
+          consumer,
+          message,
+          delivery -> {
+            requireValidCorrelation(message);
+            effect.accept(delivery);
+          },
+          delivery -> {
+            requireValidCorrelation(message);
+            owedReply.set(onDuplicate.apply(delivery));
+          });
     } catch (DeliveryFailedException e) {
       rejection(message, e.failure()).ifPresent(problem -> sendRejection(message, problem));
       throw e;
     }
     owedReply.get().ifPresent(reply -> directReplies.send(reply.message()));
+  }
+
+  private static void requireValidCorrelation(Message message) {
+    Optional<String> fault = Correlation.faultOf(message);
+    if (fault.isPresent()) {
+      throw new UnusableMessageException(fault.get());
+    }
   }
 
   private Optional<Reply> resend(Delivery delivery, Optional<Reply> stored, ReplyAddress to) {

@@ -166,8 +166,8 @@ class ServerConfigurationTest {
         .contains("?protocols=CORE,AMQP,STOMP;sslEnabled=${justonce.broker.ssl:false};");
     assertThat(broker.texts("id-cache-size")).containsExactly("20000");
     assertThat(broker.texts("max-delivery-attempts"))
-        .as("of messages and of dead letters")
-        .containsExactly("10", "-1");
+        .as("of requests, events, replies and dead letters")
+        .containsExactly("10", "-1", "-1", "-1");
   }
 
   @ParameterizedTest

@@ -171,6 +171,26 @@ class BrokerCheckCommandTest {
   }
 
   @Test
+  void aSubscriptionWithoutGroupBucketsGetsARemedyThatKeepsItsSelector() throws Exception {
+    ActiveMQServer broker = start();
+    Queue shop =
+        broker.createQueue(
+            QueueConfiguration.of("shop")
+                .setAddress("justonce.order-events")
+                .setRoutingType(RoutingType.MULTICAST)
+                .setFilterString("tenant = 'globex'")
+                .setGroupBuckets(-1));
+
+    String warning = check().lines("warning").getFirst();
+    assertThat(warning).startsWith("subscription shop");
+    broker.getActiveMQServerControl().updateQueue(warning.substring(warning.indexOf('{')));
+
+    assertThat(shop.getGroupBuckets()).isEqualTo(1024);
+    assertThat(shop.getFilter().getFilterString().toString()).isEqualTo("tenant = 'globex'");
+    assertThat(check().passed()).doesNotContain("warning");
+  }
+
+  @Test
   void aQueueThatTakesNoMoreConsumersPasses() throws Exception {
     start().locateQueue("justonce.orders").setMaxConsumer(0);
 

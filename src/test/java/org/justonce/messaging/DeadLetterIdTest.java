@@ -52,6 +52,12 @@ class DeadLetterIdTest {
   }
 
   @Test
+  void theRecipientIsPartOfTheId() {
+    DeadLetterId id = new DeadLetterId("ID:1", 2L, "a", "shop");
+    assertThat(DeadLetterId.decode(id.encode())).contains(id);
+  }
+
+  @Test
   void anIdThatTellsTheMessageFromNoOtherIsNone() {
     assertThatThrownBy(() -> new DeadLetterId(null, null, "a"))
         .isInstanceOf(IllegalArgumentException.class);

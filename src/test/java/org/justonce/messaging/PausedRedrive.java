@@ -4,6 +4,7 @@ import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Alternative;
 import jakarta.interceptor.Interceptor;
+import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.Session;
@@ -33,8 +34,8 @@ public class PausedRedrive extends DeadLetterSender {
   private static final Duration LOOK_EVERY = Duration.ofMillis(10);
 
   @Override
-  void send(Session jms, String queue, Message message) throws JMSException {
-    super.send(jms, queue, message);
+  void send(Session jms, Destination to, Message message) throws JMSException {
+    super.send(jms, to, message);
     String gate = message.getStringProperty(GATE);
     if (gate != null) {
       LOG.info("INSIDE redrive " + message.getStringProperty("messageId") + ";");

@@ -43,6 +43,6 @@ class CorrelationTest {
     request.setJMSMessageID(jmsMessageId);
 
     assertThat(Correlation.of(request, setting))
-        .isEqualTo(new Correlation(expected, false, messageId));
+        .isEqualTo(new Correlation(expected, false, messageId == null ? jmsMessageId : messageId));
   }
 }

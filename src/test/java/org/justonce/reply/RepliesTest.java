@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
@@ -145,6 +146,19 @@ class RepliesTest {
                 "UPDATE reply SET correlation_id = 'P-1', asked = asked + 1 WHERE message_id = ?",
                 delivery.messageId()));
     assertThat(claim()).extracting(Reply::address).containsExactly(ADDRESS);
+  }
+
+  @Test
+  void aReplyHasItsRequestsMessageIdAndSaysWhenItIsRepeated() {
+    storeReply(Optional.of(ADDRESS), "{}");
+    Map<String, ?> first = claim().getFirst().message().properties();
+    repeatRequest(ADDRESS);
+    Map<String, ?> second = claim().getFirst().message().properties();
+
+    assertThat(first.get("messageId")).isEqualTo(delivery.messageId());
+    assertThat(second.get("messageId")).isEqualTo(delivery.messageId());
+    assertThat(first).doesNotContainKey("justonceRepeated");
+    assertThat(second).containsKey("justonceRepeated");
   }
 
   /** These are the forms that release 1.3.0 stores. */

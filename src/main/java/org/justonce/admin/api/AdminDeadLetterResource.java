@@ -31,7 +31,7 @@ import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
 
 /**
- * The dead letters of one of the consumed queues, payment results without a word: list, read, send
+ * The dead letters of one destination, by default the queue of payment results: list, read, send
  * again.
  *
  * <p>A redrive touches another system, the broker, so its key is held by a lease: it never waits

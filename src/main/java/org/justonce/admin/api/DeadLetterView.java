@@ -20,6 +20,7 @@ final class DeadLetterView {
         .add("messageId", message.id().name())
         .add("brokersId", NullableText.of(message.brokersId()))
         .add("queue", message.queue())
+        .add("recipient", NullableText.of(message.id().recipient()))
         .add("sentAt", message.sentAt().toString())
         .add("expiredAt", NullableText.of(message.expiredAt()))
         .add("failure", letter.failure().map(DeadLetterView::json).orElse(JsonValue.NULL))

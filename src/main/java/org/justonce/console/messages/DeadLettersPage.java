@@ -114,6 +114,10 @@ public class DeadLettersPage extends PagedList<DeadLetter> {
 
   /** Returns the reason for the last failure, even if an operator has acknowledged the failure. */
   public String reasonOf(DeadLetter deadLetter) {
+    String recipient = deadLetter.message().id().recipient();
+    if (recipient != null && deadLetter.message().expiredAt() == null) {
+      return "The receiver of " + recipient + " did not accept it";
+    }
     return deadLetter
         .failure()
         .map(DeadLetter.Failure::reason)
@@ -171,7 +175,7 @@ public class DeadLettersPage extends PagedList<DeadLetter> {
       for (ConsumedQueue candidate : ConsumedQueues.all()) {
         OptionalInt count =
             brokerResponds ? deadLetters.count(candidate, MAX_COUNTED + 1) : OptionalInt.empty();
-        brokerResponds = count.isPresent();
+        brokerResponds &= count.isPresent() || candidate.kind() != ConsumedQueue.Kind.QUEUE;
         queues.add(
             new QueueOption(
                 candidate.queue(), formatCount(count), candidate.equals(selectedQueue)));

@@ -207,6 +207,21 @@ interface RequestReplyContract {
     partner.assertNoMoreReplies();
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"both", ""})
+  default void anInvalidCorrelateByIsRejectedWithoutAnEffect(String value) throws JMSException {
+    Requester partner = newOrderSender();
+    Message request =
+        partner.send(
+            partner.orderJson(1), outgoing -> outgoing.setStringProperty("correlateBy", value));
+    Message rejection = partner.nextReply(request.getJMSMessageID());
+    assertThat(summary(rejection)).isEqualTo("400 malformed-request");
+    assertThat(json(rejection).getString("detail")).contains("correlateBy");
+
+    partner.send(partner.orderJson(2), _ -> {});
+    assertThat(summary(partner.nextReply())).isEqualTo("201");
+  }
+
   @Test
   default void aCorrelationIdOfBytesOrOfAnyLengthComesBack() throws JMSException {
     Requester partner = newOrderSender();
