@@ -10,6 +10,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.Optional;
+import org.justonce.application.transfer.RequestFraming;
 import org.justonce.platform.Database;
 import org.justonce.platform.KeyHeader;
 import org.justonce.platform.Log;
@@ -87,6 +88,7 @@ public class ApiAuthenticationMechanism implements HttpAuthenticationMechanism {
         CurrentCaller.attach(request, operator.get());
         return login(operator.get(), context);
       }
+      RequestFraming.closeConnection(request, response);
       String login = LoginRedirects.loginUrlFor(request, path(request));
       if ("partial/ajax".equals(request.getHeader("Faces-Request"))) {
         response.setContentType("text/xml;charset=UTF-8");
@@ -109,6 +111,7 @@ public class ApiAuthenticationMechanism implements HttpAuthenticationMechanism {
 
   private static AuthenticationStatus refuseConsole(
       HttpServletRequest request, HttpServletResponse response) {
+    RequestFraming.closeConnection(request, response);
     try {
       ConsoleAnswer.unavailable(request, response);
     } catch (IOException e) {

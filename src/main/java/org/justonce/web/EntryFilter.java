@@ -15,6 +15,7 @@ import org.justonce.application.http.AcceptSyntax;
 import org.justonce.application.http.ErrorPage;
 import org.justonce.application.http.HostSyntax;
 import org.justonce.application.http.PathSyntax;
+import org.justonce.application.transfer.RequestFraming;
 import org.justonce.application.transfer.Transfer;
 import org.justonce.platform.CallContext;
 import org.justonce.platform.CommonProblem;
@@ -35,7 +36,6 @@ import org.justonce.security.CurrentCaller;
 public class EntryFilter extends HttpFilter {
 
   private static final long serialVersionUID = 1L;
-  private static final Pattern NUMBER = Pattern.compile("[0-9]+");
   private static final String PRODUCTS = "/api/v1/products/";
   private static final Pattern PARENT_SEGMENT = Pattern.compile("(?i)/(\\.|%2e){2}(/|;|$)");
 
@@ -133,11 +133,11 @@ public class EntryFilter extends HttpFilter {
           Problem.of(
               CommonProblem.INVALID_PARAMETER,
               "The request must have exactly one Host header with a valid host name.");
-    } else if (!checkLength(request, response)) {
+    } else if (!RequestFraming.check(request, response)) {
       problem =
           Problem.of(
               CommonProblem.MALFORMED_REQUEST,
-              "Content-Length must be there once, and be a plain number.");
+              "Content-Length must be there once, be a plain number, and come without Transfer-Encoding.");
     } else if (isApi
         && !AcceptSyntax.hasValidWeights(String.join(",", values(request, "Accept")))) {
       problem =
@@ -154,25 +154,6 @@ public class EntryFilter extends HttpFilter {
     }
     ProblemResponse.write(problem, request, response);
     return false;
-  }
-
-  /**
-   * Validates Content-Length, so that no body is parsed as the next request. A server may drop a
-   * malformed header, so the connection is also closed after an unsafe request without a length.
-   * HTTP/2 is exempt: it frames bodies itself, and a server may report the length twice. Source:
-   * RFC 9112, sections 6.3 and 9.6.
-   */
-  private static boolean checkLength(HttpServletRequest request, HttpServletResponse response) {
-    if (!request.getProtocol().startsWith("HTTP/1.")) {
-      return true;
-    }
-    List<String> lengths = values(request, "Content-Length");
-    if (lengths.isEmpty()
-        && !KeyHeader.isSafe(request.getMethod())
-        && request.getHeader("Transfer-Encoding") == null) {
-      response.setHeader("Connection", "close");
-    }
-    return lengths.isEmpty() || (lengths.size() == 1 && NUMBER.matcher(lengths.get(0)).matches());
   }
 
   private static List<String> values(HttpServletRequest request, String header) {

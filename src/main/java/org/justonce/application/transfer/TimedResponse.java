@@ -87,9 +87,14 @@ final class TimedResponse extends HttpServletResponseWrapper {
     return (PrintWriter) output;
   }
 
+  /** Keeps the decision of {@link RequestFraming} to close the connection. */
   @Override
   public void reset() {
+    String connection = getHeader("Connection");
     super.reset();
+    if (connection != null) {
+      setHeader("Connection", connection);
+    }
     output = null;
   }
 

@@ -12,18 +12,21 @@ import java.util.List;
 import org.justonce.platform.Log;
 
 /**
- * Warns at the start if {@link ConnectionAborter} cannot work on this Open Liberty, because an
- * endpoint uses the Netty transport, or because the server's internals have changed.
+ * Warns at the start if {@link ConnectionAborter} or {@link ReceivedHead} cannot work on this Open
+ * Liberty, because an endpoint uses the Netty transport, or because the server's internals have
+ * changed.
  */
 @ApplicationScoped
 class TransportCheck {
+
+  static final boolean IS_LIBERTY = System.getProperty("wlp.install.dir") != null;
 
   private static final String WEB = "com.ibm.ws.webcontainer";
   private static final String HTTP = "com.ibm.ws.transport.http";
   private static final String TCP = "com.ibm.ws.channelfw";
   private static final String HTTP_2_STREAM = "http.channel.h2internal.H2HttpInboundLinkWrap";
   private static final String CONSEQUENCE =
-      "Streamed responses may hang, and slow callers may not be disconnected.";
+      "Streamed responses may hang, slow callers may not be disconnected, and connections may not be reused.";
   private static final Log LOG = Log.of(TransportCheck.class);
 
   /** Loads one of the server's classes from an OSGi bundle. */
@@ -32,7 +35,7 @@ class TransportCheck {
   }
 
   void check(@Observes @Initialized(ApplicationScoped.class) ServletContext context) {
-    if (System.getProperty("wlp.install.dir") != null) {
+    if (IS_LIBERTY) {
       warnings((bundle, className) -> load(context, bundle, className)).forEach(LOG::warn);
     }
   }
@@ -48,8 +51,10 @@ class TransportCheck {
                   .formatted(invokeChain(endpoint, "getName"), CONSEQUENCE));
         }
       }
-      requireWhatTheAborterUses(
-          (bundle, className) -> server.load(bundle, "com.ibm.ws." + className));
+      ServerClasses internals =
+          (bundle, className) -> server.load(bundle, "com.ibm.ws." + className);
+      requireWhatTheAborterUses(internals);
+      requireWhatReceivedHeadUses(internals);
     } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
       warnings.add(
           "Justonce does not know the HTTP transport of this Open Liberty (%s). %s Use the version that src/docs/run/install.md names."
@@ -78,6 +83,20 @@ class TransportCheck {
         .getMethod("getSocketIOChannel")
         .getReturnType()
         .getMethod("getSocket");
+  }
+
+  private static void requireWhatReceivedHeadUses(ServerClasses server)
+      throws ReflectiveOperationException {
+    server
+        .load(HTTP, "http.dispatcher.internal.channel.HttpRequestImpl")
+        .getDeclaredField("message");
+    Class<?> message = server.load(HTTP, "http.channel.internal.HttpRequestMessageImpl");
+    ReceivedHead.parserField(message, "parseIndex");
+    ReceivedHead.parserField(message, "eohPosition");
+    ReceivedHead.parserField(message, "parseBuffers")
+        .getType()
+        .getComponentType()
+        .getMethod("getWrappedByteBufferNonSafe");
   }
 
   /** The application's class loader hides the server's classes, and OSGi too. */

@@ -14,6 +14,10 @@ class TransportCheckTest {
   /** Has the members of all the server's classes that the check looks for. */
   public abstract static class Internals {
     Object muxLink;
+    Object message;
+    int parseIndex;
+    int eohPosition;
+    Internals[] parseBuffers;
 
     public static List<Object> getInstance() {
       return List.of();
@@ -34,6 +38,8 @@ class TransportCheckTest {
     public abstract Internals getSocketIOChannel();
 
     public abstract Socket getSocket();
+
+    public abstract Object getWrappedByteBufferNonSafe();
   }
 
   /** Its endpoint no longer says which transport it uses. */
@@ -60,6 +66,8 @@ class TransportCheckTest {
     "IRequestImpl, getHttpInboundConnection",
     "HttpDispatcherLink, getHttpInboundLink2",
     "H2HttpInboundLinkWrap, muxLink",
+    "HttpRequestImpl, message",
+    "HttpRequestMessageImpl, parseIndex",
     "TCPConnLink, getSocketIOChannel"
   })
   void aMissingMemberIsNamedWithItsConsequenceAndRemedy(String className, String member) {

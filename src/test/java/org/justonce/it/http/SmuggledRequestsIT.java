@@ -3,6 +3,7 @@ package org.justonce.it.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -91,25 +92,86 @@ class SmuggledRequestsIT {
     assertOneResponseAndNoOrder(smuggle(Api.ORDERS, "unknown", length));
   }
 
-  /** Disabling keep-alive is the remedy for operators whose proxy forwards malformed lengths. */
-  @Test
-  @OnLibertyOnly("its configuration")
-  void withoutKeepAliveAGetCannotSmuggleARequest() {
-    app.server().configure("<httpOptions id='defaultHttpOptions' keepAliveEnabled='false'/>");
-    app.server().awaitReady();
+  /** Returns all responses to a request with these headers, whose body is a second request. */
+  private String smuggleBehind(String requestLine, String headers) {
+    String second = "GET /problems/ HTTP/1.1\nHost: x\n\n";
+    String head = "%s HTTP/1.1\nHost: x\nAuthorization: Bearer %s\n%s\n\n";
+    int bytes = second.replace("\n", "\r\n").length();
     try (Wire socket = Wire.to(app.server())) {
-      String getHeaders = "GET /problems/ HTTP/1.1\nHost: x\n";
-      String smuggledRequest = getHeaders + "\n";
-      int bytes = smuggledRequest.replace("\n", "\r\n").length();
-      String response =
-          socket
-              .send(getHeaders + "Content-Length: +" + bytes + "\n\n" + smuggledRequest)
-              .finish()
-              .answer();
+      return socket
+          .send(head.formatted(requestLine, Api.ACME, headers.formatted(bytes)) + second)
+          .finish()
+          .answer();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Content-Length: +%d",
+        "content-length: -%d",
+        "Content-Length:",
+        "Content-Length: 18446744073709551616",
+        "Content-Length : %d",
+        "Content-Length: 0\nContent-Length: +%d",
+        "Content-Length: +%d\nContent-Length: 0",
+        "Content-Length: 0\nContent-Length: 0",
+        "Content-Length: %d\nTransfer-Encoding: identity",
+        "Transfer-Encoding: chunked\nContent-Length: %d\n\n0",
+        "Transfer-Encoding: chunked\nContent-Length: +%d\n\n0"
+      })
+  @OnLibertyOnly("the other servers judge the headers themselves")
+  void everyMethodAndPathClosesTheConnectionIfTheLengthIsInDoubt(String headers) {
+    for (String requestLine :
+        List.of(
+            "GET /api/v1/products",
+            "HEAD /api/v1/products",
+            "OPTIONS /api/v1/products",
+            "POST /api/v1/orders/x/capture",
+            "GET /gateway/shop",
+            "GET /problems/",
+            "GET /admin/login.xhtml")) {
+      String response = smuggleBehind(requestLine, headers);
+      assertThat(response).as(requestLine).startsWith("HTTP/1.1 400 ");
       assertOneResponseAndNoOrder(response);
-    } finally {
-      app.server().configure("");
-      app.server().awaitReady();
+    }
+    // The container responds to these before any filter.
+    assertOneResponseAndNoOrder(smuggleBehind("GET /admin/index.xhtml", headers));
+    assertOneResponseAndNoOrder(smuggleBehind("GET /api/v1/admin/orders", headers));
+  }
+
+  @Test
+  @OnLibertyOnly("the other servers judge the headers themselves")
+  void aMalformedLengthIsFoundAmongHeadersThatFillSeveralBuffers() {
+    String padding = ("X-Padding: " + "x".repeat(4000) + "\n").repeat(5);
+
+    String response = smuggleBehind("GET /problems/", "Content-Length: +%d\n" + padding + "A: b");
+
+    assertThat(response).startsWith("HTTP/1.1 400 ");
+    assertOneResponseAndNoOrder(response);
+  }
+
+  @Test
+  @OnLibertyOnly("it reads this size as 0")
+  void aChunkCannotSmuggleARequest() {
+    assertOneResponseAndNoOrder(
+        smuggleBehind("GET /api/v1/products", "Transfer-Encoding: chunked\n\n100000000"));
+  }
+
+  @Test
+  void wellFormedRequestsShareAConnection() {
+    String get = "GET /problems/ HTTP/1.1\nHost: x\n";
+    String padding = ("X-Padding: " + "x".repeat(4000) + "\n").repeat(5);
+    try (Wire socket = Wire.to(app.server())) {
+      String responses =
+          socket
+              .send(get + "Content-Length: 0\n\n")
+              .send(get + "X-Content-Length: +1\n\n")
+              .send(get + "Content-Length: 0\n" + padding + "\n")
+              .send(get + "Connection: close\n\n")
+              .answer();
+
+      assertThat(responses.split("HTTP/1\\.1 200 ", -1)).hasSize(5);
     }
   }
 }
