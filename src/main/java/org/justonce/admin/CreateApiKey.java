@@ -91,7 +91,9 @@ public record CreateApiKey(NewApiKey key, String reason, String operator) {
       document.note(
           "tenant", "required", "is required for the roles " + String.join(", ", Roles.OF_TENANTS));
     }
-    if (tenant != null && CallerTenant.isReserved(tenant)) {
+    if (Roles.conflictWithTenant(roles, tenant)) {
+      document.note("tenant", "form", Roles.TENANT_CONFLICT);
+    } else if (tenant != null && CallerTenant.isReserved(tenant)) {
       document.note(
           "tenant", "form", "must not start with user: or consist of 64 hexadecimal digits");
     }

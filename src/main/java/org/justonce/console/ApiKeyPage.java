@@ -104,7 +104,11 @@ public class ApiKeyPage extends DetailPage {
         yield rotated.key().id();
       }
       case KeyChange.Refused refused -> {
-        ConsolePage.showErrorHere(refused.problem());
+        if (refused.problem().errors().isEmpty()) {
+          ConsolePage.showErrorHere(refused.problem());
+        } else {
+          ConsolePage.showErrorHere(new ProblemException(refused.problem()), LABELS);
+        }
         yield null;
       }
     };

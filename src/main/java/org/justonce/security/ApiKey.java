@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.justonce.platform.StoredInstant;
 
 /**
@@ -55,13 +56,28 @@ public class ApiKey {
     return new ApiClient(
         client,
         tenant,
-        Set.copyOf(roles()),
+        effectiveRoles(),
         holder == null ? ApiClient.personOfClient(client) : holder,
         "API key " + id + (createdBy == null ? "" : ", made by " + createdBy));
   }
 
+  /** Earlier releases stored such keys, and showed them the data of all tenants. */
+  boolean hasOpsWithTenant() {
+    return Roles.conflictWithTenant(roles(), tenant);
+  }
+
+  private Set<String> effectiveRoles() {
+    return roles().stream()
+        .filter(role -> !Roles.conflictWithTenant(List.of(role), tenant))
+        .collect(Collectors.toUnmodifiableSet());
+  }
+
   private List<String> roles() {
-    return List.of(roles.strip().split("\\s*,\\s*"));
+    return parseRoles(roles);
+  }
+
+  static List<String> parseRoles(String column) {
+    return List.of(column.strip().split("\\s*,\\s*"));
   }
 
   /** What a key for the same client is made of; it lasts as long as this one was to. */
@@ -97,7 +113,7 @@ public class ApiKey {
    * Whether an operator can rely on it: it is one's key, and goes on until somebody disables it.
    */
   boolean isLastingOperators() {
-    return !isDisabled() && expiresAt == null && roles().contains(Roles.OPS);
+    return !isDisabled() && expiresAt == null && effectiveRoles().contains(Roles.OPS);
   }
 
   ApiKeyView view() {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.justonce.application.TenantScope;
+import org.justonce.platform.FieldError;
 import org.justonce.platform.Problem;
 import org.justonce.platform.Sha256;
 
@@ -81,7 +82,8 @@ public class ApiKeyService {
    * @return {@link KeyChange.Rotated}; or {@link KeyChange.Refused}: 404 {@code api-key-not-found};
    *     409 {@code api-key-state-conflict} when it is disabled or was replaced before; 409 {@code
    *     last-operator-key} when it is the last one of an operator and there is no overlap, since
-   *     nobody would have a key if the answer were lost
+   *     nobody would have a key if the answer were lost; 422 {@code validation-failed} when it has
+   *     a tenant and the role {@code ops}
    */
   public KeyChange.Rotation rotate(String id, Duration overlap) {
     keys.guard();
@@ -93,6 +95,10 @@ public class ApiKeyService {
       return refused(
           ApiKeyProblem.API_KEY_STATE_CONFLICT,
           old.isDisabled() ? "The key is disabled." : "The key has already been replaced.");
+    }
+    if (old.hasOpsWithTenant()) {
+      return new KeyChange.Refused(
+          Problem.validation(List.of(new FieldError("tenant", "form", Roles.TENANT_CONFLICT))));
     }
     if (overlap.isZero() && isLastOfOperators(old)) {
       return lastOfOperators();

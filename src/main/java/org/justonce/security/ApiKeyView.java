@@ -26,10 +26,14 @@ public record ApiKeyView(
     boolean isReplaced,
     String createdBy) {
 
-  /** Whether it reads the orders of all tenants, as {@code ops} does even with a tenant. */
+  /** Whether it reads the orders of all tenants. */
   public boolean seesAllTenants() {
-    return roles.contains(Roles.OPS)
-        || (tenant == null && roles.stream().anyMatch(Roles.OF_OPERATORS::contains));
+    return tenant == null && roles.stream().anyMatch(Roles.OF_OPERATORS::contains);
+  }
+
+  /** Whether it has a tenant and the role {@code ops}, which then has no effect. */
+  public boolean hasOpsWithTenant() {
+    return Roles.conflictWithTenant(roles, tenant);
   }
 
   /** As the API shows it. */

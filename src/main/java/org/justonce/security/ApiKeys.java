@@ -11,10 +11,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.justonce.application.TenantScope;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.ListQuery;
+import org.justonce.platform.Log;
 
 /**
  * The API keys in the database, whose clock judges them. Unless they say otherwise, the methods
@@ -22,6 +25,10 @@ import org.justonce.platform.ListQuery;
  */
 @ApplicationScoped
 class ApiKeys {
+
+  private static final Log LOG = Log.of(ApiKeys.class);
+
+  private final Set<String> warnedIds = ConcurrentHashMap.newKeySet();
 
   @PersistenceContext(unitName = "justonce")
   private EntityManager entityManager;
@@ -56,8 +63,15 @@ class ApiKeys {
         .setParameter("hash", keyHash)
         .getResultStream()
         .findFirst()
-        .map(ApiKey::client)
+        .map(this::clientOf)
         .orElse(null);
+  }
+
+  private ApiClient clientOf(ApiKey key) {
+    if (key.hasOpsWithTenant() && warnedIds.add(key.id())) {
+      LOG.warn(ApiKeyCheck.warningAbout(key.id(), key.view().client()));
+    }
+    return key.client();
   }
 
   /** The key with this id. */

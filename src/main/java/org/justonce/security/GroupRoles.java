@@ -54,7 +54,8 @@ record GroupRoles(List<String> groupClaims, List<String> personClaims, List<Gran
             parts.group(1).replaceFirst("^\"([^\"]+)\"$", "$1"), parts.group(2), parts.group(3));
     if (grant.tenant() == null
         ? Roles.OF_TENANTS.contains(grant.role())
-        : grant.role().equals(Roles.OPS) || CallerTenant.isReserved(grant.tenant())) {
+        : Roles.conflictWithTenant(List.of(grant.role()), grant.tenant())
+            || CallerTenant.isReserved(grant.tenant())) {
       throw new IllegalArgumentException(
           "justonce.oidc.groups has '%s', but the roles %s need a tenant, and ops cannot be bound to one"
               .formatted(text, Roles.OF_TENANTS));

@@ -42,5 +42,15 @@ public final class Roles {
   /** Those that work on what belongs to a tenant. */
   public static final List<String> OF_TENANTS = List.of(ORDERS, PAYMENTS, PAYMENTS_IN);
 
+  /** Says of an API key's tenant why {@link #conflictWithTenant} rejects it. */
+  public static final String TENANT_CONFLICT =
+      "must be left out for the role ops, which sees all tenants. Create a key with the role"
+          + " finance for one tenant, or a key without a tenant";
+
   private Roles() {}
+
+  /** Whether there is a tenant, and one of the roles cannot be limited to it. */
+  public static boolean conflictWithTenant(List<String> roles, String tenant) {
+    return tenant != null && roles.stream().anyMatch(OPS::equals);
+  }
 }

@@ -23,6 +23,7 @@ import org.justonce.platform.Rivals;
 import org.justonce.platform.Sha256;
 import org.justonce.platform.StoredInstant;
 import org.justonce.platform.TestDatabase;
+import org.justonce.setting.CheckReport;
 
 /** What the API keys promise, on any database. */
 @OnEachDatabase
@@ -199,8 +200,37 @@ class ApiKeyServiceTest {
     assertRefused(rotate(last, Duration.ZERO), ApiKeyProblem.LAST_OPERATOR_KEY);
     assertThat(read(last).disabledAt()).isNull();
 
-    issue(new NewApiKey("ben", "acme", List.of("orders", "ops")));
+    issue(new NewApiKey("ben", null, List.of("catalogue", "ops")));
     assertThat(rotate(last, Duration.ZERO)).isInstanceOf(KeyChange.Rotated.class);
+  }
+
+  @Test
+  void opsHasNoEffectInAStoredKeyWithATenant() {
+    IssuedKey stored = issue(new NewApiKey("ben", "acme", List.of("orders", "ops")));
+
+    assertThat(clientOf(stored.text()).roles()).containsExactly("orders");
+    assertThat(rotate(stored.key().id(), HOUR))
+        .isInstanceOfSatisfying(
+            KeyChange.Refused.class,
+            rejection -> assertThat(rejection.problem().status()).isEqualTo(422));
+    assertThat(bootstrap("first-" + UUID.randomUUID())).as("nobody is locked out").isPresent();
+    assertThat(revoke(stored.key().id())).isInstanceOf(KeyChange.Revoked.class);
+  }
+
+  @Test
+  void theCheckNamesEachValidOpsKeyWithATenant() {
+    NewApiKey opsWithTenant = new NewApiKey("ben", "acme", List.of("orders", "ops"));
+    String valid = issueId(opsWithTenant);
+    revoke(issueId(opsWithTenant));
+    issue(OPERATOR);
+    issue(SHOP);
+    List<String> lines = new ArrayList<>();
+    CheckReport report = new CheckReport(lines::add);
+    report.databasePassed(database.dataSource());
+
+    new ApiKeyCheck().run(null, report);
+
+    assertThat(lines).singleElement().asString().startsWith("warning").contains(valid, "ben");
   }
 
   @Test

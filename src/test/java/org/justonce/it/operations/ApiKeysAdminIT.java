@@ -181,9 +181,7 @@ class ApiKeysAdminIT {
     Collections.reverse(made);
     assertThat(walk(KEYS + "?limit=2&tenant=acme&client=" + client)).isEqualTo(made);
     assertThat(walk(KEYS + "?limit=1&tenant=globex&client=" + client)).containsExactly(elsewhere);
-    assertThat(walk(KEYS + "?tenant=&after=&limit=&client=" + client))
-        .hasSize(6)
-        .startsWith(elsewhere);
+    assertThat(walk(KEYS + "?client=" + client)).hasSize(6).startsWith(elsewhere);
     assertThat(walk(KEYS + "?client=nobody-" + id)).isEmpty();
     assertThat(walk(KEYS + "?limit=1").get(0)).isEqualTo(elsewhere);
   }
@@ -243,6 +241,7 @@ class ApiKeysAdminIT {
         "{'client':'c','tenant':7,'roles':['orders'],'reason':'r'}     | tenant wrong-type",
         "{'client':'c','tenant':'a ','roles':['orders'],'reason':'r'}  | tenant form",
         "{'client':'c','tenant':'user:demo-ops','roles':['orders'],'reason':'r'} | tenant form",
+        "{'client':'c','tenant':'acme','roles':['ops'],'reason':'r'}   | tenant form",
         "{'client':'c','roles':['ops']}                                | reason required",
         "{'client':'c','roles':['ops'],'reason':''}                    | reason length",
         "{'client':'c','roles':['ops'],'reason':'r','key':'jo_x'}      | key unknown-member"
@@ -514,7 +513,7 @@ class ApiKeysAdminIT {
           for (int round = 0; round < ROUNDS; round++) {
             setAside();
             JsonObject anna = create(body("anna-" + id, null, "ops"));
-            JsonObject ben = create(body("ben-" + id, "acme", "ops"));
+            JsonObject ben = create(body("ben-" + id, null, "ops"));
             CompletableFuture<Answer> one =
                 revoke(site.as(anna.getString("key")), ben.getString("id")).sendAsync();
             CompletableFuture<Answer> two =

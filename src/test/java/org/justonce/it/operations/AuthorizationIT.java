@@ -44,27 +44,18 @@ class AuthorizationIT {
 
   /** What the operations of tenants read as their command; no other one does. */
   private static final Map<String, String> COMMANDS =
-      Map.of(
-          "/api/v1/orders/{id}/capture",
-          "{}",
-          "/api/v1/orders/{id}/extension",
-          "{\"expiresAt\":\"2099-01-01T00:00:00Z\"}",
-          "/api/v1/orders",
-          Api.orderBody(TestArchive.sku(0), 1),
-          "/api/v1/orders/{id}/cancellation",
-          "{}",
-          "/api/v1/orders/{id}/payments",
-          Settlement.of("any").asRequest(),
-          "/api/v1/orders/{id}/payment-requests",
-          Api.paymentRequestBody("test-pay"),
-          "/api/v1/orders/{id}/refunds",
-          "{\"amountMinor\":1,\"reference\":\"R-1\"}",
-          "/api/v1/webhook-endpoints",
-          "{}",
-          "/api/v1/webhook-endpoints/{id}",
-          "{}",
-          "/api/v1/webhook-endpoints/{id}/resends",
-          "{}");
+      Map.ofEntries(
+          Map.entry("/api/v1/orders/{id}/capture", "{}"),
+          Map.entry("/api/v1/orders/{id}/extension", "{\"expiresAt\":\"2099-01-01T00:00:00Z\"}"),
+          Map.entry("/api/v1/orders", Api.orderBody(TestArchive.sku(0), 1)),
+          Map.entry("/api/v1/orders/{id}/cancellation", "{}"),
+          Map.entry("/api/v1/orders/{id}/payments", Settlement.of("any").asRequest()),
+          Map.entry("/api/v1/orders/{id}/payment-requests", Api.paymentRequestBody("test-pay")),
+          Map.entry("/api/v1/orders/{id}/refunds", "{\"amountMinor\":1,\"reference\":\"R-1\"}"),
+          Map.entry("/api/v1/webhook-endpoints", "{}"),
+          Map.entry("/api/v1/webhook-endpoints/{id}", "{}"),
+          Map.entry("/api/v1/webhook-endpoints/{id}/test", "{}"),
+          Map.entry("/api/v1/webhook-endpoints/{id}/resends", "{}"));
 
   private static final String NO_COMMAND = "[]";
 
@@ -81,7 +72,8 @@ class AuthorizationIT {
   AuthorizationIT(TestBed bed) {
     this.site = bed.onPostgres();
     for (String role : Roles.ALL) {
-      ofAcme.put(role, caller(role + "-a", "acme", role));
+      String tenant = role.equals(Roles.OPS) ? null : "acme";
+      ofAcme.put(role, caller(role + "-a", tenant, role));
       withoutTenant.put(role, caller(role + "-n", null, role));
     }
   }

@@ -149,7 +149,7 @@ class SecurityIT {
   @Test
   void anOperatorWithATenantMayNotTouchItsOrdersEither() {
     String order = site.acme().newOrder();
-    Api operator = withRole("ops");
+    Api operator = withRole("finance");
     assertThat(
             List.of(
                 operator.get(Api.ORDERS).send(),

@@ -12,7 +12,9 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
+import org.justonce.it.rig.ApiKeys;
 import org.justonce.it.rig.Call;
 import org.justonce.it.rig.ConsolePages;
 import org.justonce.it.rig.MessagePartner;
@@ -186,16 +188,81 @@ abstract class TenantsContract {
   }
 
   @Test
-  void anOpsKeyWithATenantReportsThatItSeesAllTenants() {
-    JsonObject key = createApiKey(ownShop.tenant(), "ops");
+  void neitherTheApiNorTheConsoleCreatesAnOpsKeyWithATenant() {
+    String tenant = UUID.randomUUID().toString();
 
-    assertThat(key.getBoolean("seesAllTenants")).isTrue();
-    assertThat(
-            app.as(key.getString("key"))
-                .get(Api.ADMIN_ORDERS + "/" + otherShop.order())
-                .send()
-                .status())
-        .isEqualTo(200);
+    JsonObject problem = createApiKey(tenant, "orders", "ops");
+    Answer page =
+        ConsolePages.of(app, Api.OPERATOR)
+            .submitOnce(
+                "api-keys.xhtml",
+                "create",
+                "do",
+                Map.of(
+                    "create:client",
+                    tenant,
+                    "create:tenant",
+                    tenant,
+                    "create:ops",
+                    "on",
+                    "create:reason",
+                    "test"));
+
+    assertThat(problem.toString()).contains("\"status\":422", "\"field\":\"tenant\"");
+    assertThat(page.text()).contains("Client tenant must be left out for the role ops");
+    assertThat(app.rows().count("SELECT COUNT(*) FROM api_key WHERE tenant = ?", tenant)).isZero();
+  }
+
+  /** Returns a key, which is also its id, as release 1.3.0 could have stored it. */
+  private String storeKeyWithTenant(String roles) {
+    String key = UUID.randomUUID().toString();
+    ApiKeys.add(app.rows(), key, ownShop.tenant(), roles);
+    return key;
+  }
+
+  @Test
+  void aStoredOpsKeyWithATenantOpensNothing() {
+    String key = storeKeyWithTenant("ops");
+
+    for (String list : List.of("orders", "audit", "api-keys", "outbox-events")) {
+      assertThat(app.as(key).get(Api.ADMIN + "/" + list).send().summary())
+          .isEqualTo("403 forbidden");
+    }
+    assertThat(ConsolePages.login(app, key).status()).isNotEqualTo(302);
+  }
+
+  @Test
+  void theOtherRolesOfSuchAKeySeeItsTenantOnly() {
+    String key = storeKeyWithTenant("viewer,ops");
+    ConsolePages pages = ConsolePages.of(app, key);
+
+    assertThat(List.of(app.as(key).get(Api.ADMIN_ORDERS).send(), pages.open("orders.xhtml")))
+        .allSatisfy(
+            list ->
+                assertThat(list.text())
+                    .contains(ownShop.order())
+                    .doesNotContain(otherShop.order()));
+    assertThat(pages.open("audit.xhtml").status()).isEqualTo(403);
+  }
+
+  @Test
+  void suchAKeyIsNotReplaced() {
+    String key = storeKeyWithTenant("ops");
+    String path = Api.ADMIN + "/api-keys/" + key;
+    Api operator = app.as(Api.OPERATOR);
+
+    Answer response = operator.post(path + "/rotation", "{\"reason\":\"test\"}").send();
+    Answer page =
+        ConsolePages.of(app, Api.OPERATOR)
+            .submitOnce(
+                "api-key.xhtml?id=" + key,
+                "rotation",
+                "do",
+                Map.of("rotation:overlap", "P1D", "rotation:reason", "test"));
+
+    assertThat(response.summary()).isEqualTo("422 validation-failed");
+    assertThat(page.text()).contains("Tenant must be left out for the role ops");
+    assertThat(operator.get(path).send().json().getBoolean("seesAllTenants")).isFalse();
   }
 
   @Test
