@@ -6,8 +6,8 @@ info:
   title: Justonce
   version: "1"
   description: >-
-    Orders and payments in which every business effect happens exactly once. An operation ignores query parameters that it does not know,
-    and names them in the response header `Justonce-Ignored-Parameters`. Only the import of products rejects them.
+    Orders and payments in which every business effect happens exactly once. Each operation but an inbound webhook rejects an unknown, empty or
+    repeated query parameter with 400 `invalid-parameter`. One without a request body takes none, or `{}`.
     A boolean that a request's body leaves out is false, unless its description says otherwise. A response field is optional if it depends on
     the case, or if it is missing when a response that an earlier release stored is replayed.
     The examples work on the development server: authorize with `demo-key-a`, or with `demo-key-ops` for products and admin operations.
@@ -17,7 +17,7 @@ info:
 externalDocs:
   description: The idempotency policy of this server
   url: /policy/idempotency
-x-problems: [unauthenticated, forbidden, too-many-failed-logins, not-acceptable, internal-error, store-unavailable, overloaded]
+x-problems: [invalid-parameter, unauthenticated, forbidden, too-many-failed-logins, not-acceptable, internal-error, store-unavailable, overloaded]
 security:
   - apiKey: []
 tags:
@@ -125,7 +125,7 @@ paths:
       tags: [orders]
       summary: List orders, newest first
       description: Follow the `Link` header for the next page. Role `orders`.
-      x-problems: [invalid-parameter, validation-failed]
+      x-problems: [validation-failed]
       parameters:
         - name: status
           in: query
@@ -373,7 +373,7 @@ paths:
       tags: [orders]
       summary: Read what happened to an order, oldest first
       description: Follow the `Link` header for the next page. Role `orders`.
-      x-problems: [invalid-parameter, order-not-found]
+      x-problems: [order-not-found]
       parameters:
         - $ref: "#/components/parameters/limit"
         - $ref: "#/components/parameters/after"
@@ -393,7 +393,6 @@ paths:
       tags: [products]
       summary: List products by sku
       description: Follow the `Link` header for the next page. Any of the roles `orders`, `payments`, `payments-in`, `catalogue` and `ops`.
-      x-problems: [invalid-parameter]
       parameters:
         - name: search
           in: query
@@ -426,7 +425,6 @@ paths:
         and a million rows. A parameter that takes the title of a column also takes its position: `Price@C` is the title `Price` in column C,
         and `@C` is column C whatever its title. For `skuColumn`, the title can be left out only if it is recognized as that of a sku.
         While too many of the tenant's files wait to be read, the response is 503 `overloaded`. Role `catalogue` or `ops`.
-      x-problems: [invalid-parameter]
       parameters:
         - name: dryRun
           in: query
@@ -509,7 +507,6 @@ paths:
       tags: [products]
       summary: Read all products as a file that can be imported again
       description: A CSV file has the separator and the decimal mark of the first language in `Accept-Language`. Role `catalogue` or `ops`.
-      x-problems: [invalid-parameter]
       parameters:
         - name: format
           in: query
@@ -594,7 +591,7 @@ paths:
       tags: [products]
       summary: List what came and went otherwise than by orders, newest first
       description: Follow the `Link` header for the next page. Role `catalogue` or `ops`.
-      x-problems: [invalid-parameter, product-not-found]
+      x-problems: [product-not-found]
       parameters:
         - $ref: "#/components/parameters/limit"
         - $ref: "#/components/parameters/after"
@@ -666,7 +663,6 @@ paths:
       summary: List your webhook endpoints, newest first
       description: >-
         Without their secrets. Role `orders`.
-      x-problems: [invalid-parameter]
       parameters:
         - $ref: "#/components/parameters/troubled"
         - $ref: "#/components/parameters/limit"
@@ -779,7 +775,7 @@ paths:
       summary: List the events of your webhook endpoint
       description: >-
         Newest first. Role `orders`.
-      x-problems: [invalid-parameter, endpoint-not-found]
+      x-problems: [endpoint-not-found]
       parameters:
         - $ref: "#/components/parameters/deliveryState"
         - $ref: "#/components/parameters/deliveryOrder"
@@ -804,7 +800,7 @@ paths:
       summary: List what your webhook endpoint answered
       description: >-
         Newest first. Role `orders`.
-      x-problems: [invalid-parameter, endpoint-not-found]
+      x-problems: [endpoint-not-found]
       parameters:
         - $ref: "#/components/parameters/attemptEvent"
         - $ref: "#/components/parameters/limit"
@@ -849,7 +845,7 @@ paths:
       summary: List the resends to your webhook endpoint
       description: >-
         Newest first. Role `orders`.
-      x-problems: [invalid-parameter, endpoint-not-found]
+      x-problems: [endpoint-not-found]
       parameters:
         - $ref: "#/components/parameters/limit"
         - $ref: "#/components/parameters/after"
@@ -869,9 +865,9 @@ paths:
       tags: [admin payments]
       summary: List the journal's entries in the order of booking
       description: >-
-        Entries never change, and new ones always follow the `cursor`. Days are in the business time zone. A CSV file has all selected entries,
+        Entries never change, and new ones always follow the `cursor`. Days are in the business time zone. A CSV file takes no `limit`, and has all selected entries,
         with decimal amounts in the form of the first language in `Accept-Language`. Role `viewer` or above.
-      x-problems: [invalid-parameter, journal-cursor-lost, journal-not-ready]
+      x-problems: [journal-cursor-lost, journal-not-ready]
       parameters:
         - name: from
           in: query
@@ -920,7 +916,6 @@ paths:
       description: >-
         Past days can change; for accounting, use `/api/v1/admin/journal`.
         Days are in the business time zone. A CSV file has decimal amounts, in the form of the first language in `Accept-Language`. Role `viewer` or above.
-      x-problems: [invalid-parameter]
       parameters:
         - name: from
           in: query
@@ -948,7 +943,6 @@ paths:
       description: >-
         An order counts on the day on which it was placed, with its money of whichever day. Money without an order counts on its own day.
         Without `from` and `to` it reads all orders in one query, which PostgreSQL cancels after 15 seconds. Role `ops`.
-      x-problems: [invalid-parameter]
       parameters:
         - name: from
           in: query
@@ -976,8 +970,7 @@ paths:
       operationId: listMoneyOfDay
       tags: [admin payments]
       summary: List each payment, refund and dispute of a day, first one first
-      description: Each has its present state; for accounting, use `/api/v1/admin/journal`. Follow the `Link` header for the next page. A CSV file has them all. Role `viewer` or above.
-      x-problems: [invalid-parameter]
+      description: Each has its present state; for accounting, use `/api/v1/admin/journal`. Follow the `Link` header for the next page. A CSV file has them all, and takes neither `limit` nor `after`. Role `viewer` or above.
       parameters:
         - name: provider
           in: query
@@ -1008,7 +1001,6 @@ paths:
       description: >-
         `status=UNAPPLIED` lists the payments that need an operator, oldest first. Follow the `Link` header for the next page. Payments that
         arrive in the meantime appear at the end; one recorded at the same moment as the last one read may appear only next time. Role `viewer` or above.
-      x-problems: [invalid-parameter]
       parameters:
         - name: status
           in: query
@@ -1252,7 +1244,7 @@ paths:
       tags: [admin orders]
       summary: Search the orders of all tenants, newest first
       description: Returns orders that match all parameters. Follow the `Link` header for the next page. Role `viewer` or above.
-      x-problems: [invalid-parameter, validation-failed]
+      x-problems: [validation-failed]
       parameters:
         - name: tenant
           in: query
@@ -1562,7 +1554,6 @@ paths:
       tags: [admin approvals]
       summary: List approval requests, oldest first
       description: Role `viewer` or above.
-      x-problems: [invalid-parameter]
       parameters:
         - name: status
           in: query
@@ -1636,7 +1627,6 @@ paths:
       tags: [admin payments]
       summary: List the refunds and disputes that an operator must assign, oldest first
       description: Follow the `Link` header for the next page. Role `viewer` or above.
-      x-problems: [invalid-parameter]
       parameters:
         - $ref: "#/components/parameters/limit"
         - $ref: "#/components/parameters/after"
@@ -1656,7 +1646,6 @@ paths:
       tags: [admin payments]
       summary: List the refunds of all orders, oldest first
       description: Follow the `Link` header for the next page. Role `viewer` or above.
-      x-problems: [invalid-parameter]
       parameters:
         - name: status
           in: query
@@ -1717,7 +1706,7 @@ paths:
       tags: [admin orders]
       summary: Read what happened to an order of any tenant, oldest first
       description: Follow the `Link` header for the next page. Role `viewer` or above.
-      x-problems: [invalid-parameter, order-not-found]
+      x-problems: [order-not-found]
       parameters:
         - $ref: "#/components/parameters/limit"
         - $ref: "#/components/parameters/after"
@@ -1739,7 +1728,6 @@ paths:
       description: >-
         Events of unknown types, unreadable ones, and callbacks whose signature or time is wrong, counted by the hour. Follow the `Link` header
         for the next page. Role `ops`.
-      x-problems: [invalid-parameter]
       parameters:
         - name: provider
           in: query
@@ -1783,7 +1771,7 @@ paths:
       description: >-
         Follow the `Link` header for the next page. New dead letters appear at the end. If the last dead letter of a page is sent again before
         you request the next page, the list starts from the beginning: none is missed, but some may appear twice. Role `ops`.
-      x-problems: [invalid-parameter, broker-unavailable]
+      x-problems: [broker-unavailable]
       parameters:
         - $ref: "#/components/parameters/consumedQueue"
         - name: messageId
@@ -1810,7 +1798,7 @@ paths:
       description: >-
         Sends each dead letter in its own broker transaction. Messages that fail again in the meantime are not included. Stops after about 10
         seconds. Role `ops`.
-      x-problems: [malformed-request, validation-failed, invalid-parameter, broker-unavailable]
+      x-problems: [malformed-request, validation-failed, broker-unavailable]
       parameters:
         - $ref: "#/components/parameters/consumedQueue"
         - name: limit
@@ -1835,7 +1823,7 @@ paths:
       tags: [admin dead letters]
       summary: Read a dead letter
       description: Includes up to 65,536 characters of its text. Role `ops`.
-      x-problems: [invalid-parameter, dead-letter-not-found, broker-unavailable]
+      x-problems: [dead-letter-not-found, broker-unavailable]
       responses:
         "200":
           description: The dead letter.
@@ -1854,7 +1842,7 @@ paths:
       description: >-
         Moves the message from the dead letter queue back to its original queue in one broker transaction. It keeps its message id, so it has
         no second effect. Concurrent requests send it once. A message of more than 8 MiB cannot be sent again, and gets 413. Role `ops`.
-      x-problems: [malformed-request, validation-failed, invalid-parameter, dead-letter-not-found, broker-unavailable]
+      x-problems: [malformed-request, validation-failed, dead-letter-not-found, broker-unavailable]
       requestBody:
         $ref: "#/components/requestBodies/OptionalReason"
       responses:
@@ -1872,7 +1860,6 @@ paths:
       description: >-
         Returns events that match all parameters. Sent events are kept for `justonce.outbox.retention`. Follow the `Link` header for the next
         page. Role `ops`.
-      x-problems: [invalid-parameter]
       parameters:
         - name: state
           in: query
@@ -1965,7 +1952,6 @@ paths:
       summary: List the webhook endpoints of all tenants
       description: >-
         Newest first. Role `ops`.
-      x-problems: [invalid-parameter]
       parameters:
         - $ref: "#/components/parameters/endpointTenant"
         - $ref: "#/components/parameters/troubled"
@@ -2027,7 +2013,7 @@ paths:
       summary: List the events of any webhook endpoint
       description: >-
         Newest first. Role `ops`.
-      x-problems: [invalid-parameter, endpoint-not-found]
+      x-problems: [endpoint-not-found]
       parameters:
         - $ref: "#/components/parameters/deliveryState"
         - $ref: "#/components/parameters/deliveryOrder"
@@ -2052,7 +2038,7 @@ paths:
       summary: List what any webhook endpoint answered
       description: >-
         Newest first. Role `ops`.
-      x-problems: [invalid-parameter, endpoint-not-found]
+      x-problems: [endpoint-not-found]
       parameters:
         - $ref: "#/components/parameters/attemptEvent"
         - $ref: "#/components/parameters/limit"
@@ -2095,7 +2081,6 @@ paths:
       summary: List all resends
       description: >-
         Newest first. Role `ops`.
-      x-problems: [invalid-parameter]
       parameters:
         - $ref: "#/components/parameters/limit"
         - $ref: "#/components/parameters/after"
@@ -2117,7 +2102,6 @@ paths:
       description: >-
         Returns messages that match all parameters. They are kept for `justonce.messages.inbox-retention`; until then, another delivery has no
         effect. Follow the `Link` header for the next page. Role `ops`.
-      x-problems: [invalid-parameter]
       parameters:
         - name: consumer
           in: query
@@ -2152,7 +2136,6 @@ paths:
       description: >-
         Returns messages that match all parameters. Some are being redelivered, others are dead letters. They are kept for
         `justonce.messages.failure-retention`. Follow the `Link` header for the next page. Role `ops`.
-      x-problems: [invalid-parameter]
       parameters:
         - name: consumer
           in: query
@@ -2252,7 +2235,6 @@ paths:
       tags: [admin audit]
       summary: List the actions of operators, newest first
       description: Follow the `Link` header for the next page. Role `ops`.
-      x-problems: [invalid-parameter]
       parameters:
         - name: target
           in: query
@@ -2278,7 +2260,6 @@ paths:
       description: >-
         Returns records that match all parameters. A key held by a running transaction has no record yet. Follow the `Link` header for the
         next page. Role `ops`.
-      x-problems: [invalid-parameter]
       parameters:
         - name: tenant
           in: query
@@ -2395,7 +2376,6 @@ paths:
       summary: List the API keys of all clients, newest first
       description: >-
         Includes disabled keys. The keys themselves cannot be read. Follow the `Link` header for the next page. Role `ops`.
-      x-problems: [invalid-parameter]
       parameters:
         - name: client
           in: query
@@ -2465,7 +2445,7 @@ paths:
       description: >-
         Cannot be undone. This node refuses the key at once, the others within 5 seconds. The last key with the role `ops` that is enabled
         without an end date cannot be revoked. Idempotent by itself; ignores a key. Works while the fail-fast switch is closed. Role `ops`.
-      x-problems: [invalid-parameter, api-key-not-found, last-operator-key, busy]
+      x-problems: [api-key-not-found, last-operator-key, busy]
       parameters:
         - name: reason
           in: query
@@ -2488,7 +2468,7 @@ paths:
       description: >-
         The new key has the same client, tenant and roles, and is shown once, like any new key. The old one is disabled at once, or after the
         overlap. A key can be replaced once. The last key with the role `ops` that is enabled without an end date needs an overlap, so that a
-        lost answer locks nobody out. Role `ops`.
+        lost answer locks nobody out. A key with both a tenant and the role `ops` gets 422. Role `ops`.
       x-problems: [malformed-request, validation-failed, api-key-not-found, api-key-state-conflict, last-operator-key]
       requestBody:
         required: true
@@ -2523,7 +2503,7 @@ paths:
         For payment providers, which sign their callbacks as Standard Webhooks 1.0 describes; no API key. Each event takes effect once,
         however often it is delivered. A payment that fits no order is kept for an operator.
       security: []
-      x-problems: [invalid-parameter, malformed-request, unreadable-body, signature-invalid, message-id-reused, payload-too-large, unsupported-media-type, busy, effect-unknown]
+      x-problems: [malformed-request, unreadable-body, signature-invalid, message-id-reused, payload-too-large, unsupported-media-type, busy, effect-unknown]
       parameters:
         - name: webhook-id
           in: header
@@ -2847,7 +2827,7 @@ components:
     troubled:
       name: troubled
       in: query
-      description: only those that fail, or that Justonce has switched off
+      description: "`true` lists only those that fail, or that Justonce has switched off, and `false` only the others"
       schema: {type: boolean}
     deliveryState:
       name: state
@@ -2889,12 +2869,12 @@ components:
     owed:
       name: owed
       in: query
-      description: "`true` lists only paid orders whose `owedMinor` is above 0"
+      description: "`true` lists only paid orders whose `owedMinor` is above 0, and `false` only the others"
       schema: {type: boolean}
     overdue:
       name: overdue
       in: query
-      description: "`true` lists only unpaid orders whose `dueAt` has passed"
+      description: "`true` lists only unpaid orders whose `dueAt` has passed, and `false` only the others"
       schema: {type: boolean}
     email:
       name: email
@@ -2907,7 +2887,7 @@ components:
       description: >-
         only orders with this value in their `metadata`. The whole value must match, ignoring letter case and spaces. There is a parameter
         `metadata.KEY` for each key of the setting `justonce.order.searchable-metadata`, by default `email`, `name` and `company`. Another key,
-        an empty value, or two different values for one key get 422
+        or a value that differs from that of `email`, gets 422
       schema: {type: string}
     metadataName:
       name: metadata.name
@@ -3713,7 +3693,7 @@ components:
         createdAt: {type: string, format: date-time}
         disabledAt: {type: [string, "null"], format: date-time, description: when it was disabled}
         expiresAt: {type: [string, "null"], format: date-time, description: "when it stops working"}
-        seesAllTenants: {type: boolean, description: "true for `ops`, even with a tenant, and for other operators without one"}
+        seesAllTenants: {type: boolean, description: "true for an operator without a tenant"}
         createdBy: {type: [string, "null"]}
     NewApiKey:
       allOf:
@@ -3739,7 +3719,7 @@ components:
           minLength: 1
           maxLength: 64
           description: >-
-            required for the roles `orders`, `payments` and `payments-in`; must not start with `user:` or consist of 64 hexadecimal digits
+            required for the roles `orders`, `payments` and `payments-in`, and not allowed with `ops`; must not start with `user:` or consist of 64 hexadecimal digits
         expiresAt: {type: string, format: date-time, description: when it stops working}
         roles:
           type: array

@@ -29,9 +29,7 @@ import org.justonce.application.paging.PageResponse;
 import org.justonce.application.paging.QueryParameter;
 import org.justonce.application.paging.TextCursor;
 import org.justonce.idempotency.Idempotent;
-import org.justonce.platform.CommonProblem;
 import org.justonce.platform.PageLimit;
-import org.justonce.platform.ProblemException;
 import org.justonce.security.Roles;
 
 /** The REST resource for products and their stock movements. */
@@ -76,7 +74,7 @@ public class ProductResource {
   @RolesAllowed({Roles.CATALOGUE, Roles.OPS, Roles.ORDERS, Roles.PAYMENTS, Roles.PAYMENTS_IN})
   public Response read(@PathParam("sku") String sku) {
     return queries
-        .find(requireUntruncated(sku))
+        .find(sku)
         .map(product -> Response.ok(product.json()).build())
         .orElseGet(() -> CatalogueProblem.notFound(sku).toResponse());
   }
@@ -87,7 +85,7 @@ public class ProductResource {
   @Idempotent
   @Consumes(MediaType.APPLICATION_JSON)
   public Response put(@PathParam("sku") String sku, RequestDocument body) {
-    return toResponse(catalogue.put(PutProduct.read(requireUntruncated(sku), body)));
+    return toResponse(catalogue.put(PutProduct.read(sku, body)));
   }
 
   /** Takes the product off sale. Responds 200, even for a repeat. Errors: 404. */
@@ -95,7 +93,7 @@ public class ProductResource {
   @Path(SKU_TEMPLATE)
   @Idempotent
   public Response withdraw(@PathParam("sku") String sku) {
-    return toResponse(catalogue.withdraw(requireUntruncated(sku)));
+    return toResponse(catalogue.withdraw(sku));
   }
 
   private Response toResponse(ProductResult result) {
@@ -119,8 +117,7 @@ public class ProductResource {
       @QueryParam("after") String after) {
     int size = PageLimit.read(limit);
     String cursor = QueryParameter.cursor(after, TextCursor::decode);
-    Optional<List<StockMovement>> found =
-        queries.movements(requireUntruncated(sku), cursor, size + 1);
+    Optional<List<StockMovement>> found = queries.movements(sku, cursor, size + 1);
     if (found.isEmpty()) {
       return CatalogueProblem.notFound(sku).toResponse();
     }
@@ -135,8 +132,7 @@ public class ProductResource {
   @Consumes(MediaType.APPLICATION_JSON)
   public Response move(@PathParam("sku") String sku, RequestDocument body) {
     MovementResult result =
-        catalogue.moveStock(
-            MoveStock.read(requireUntruncated(sku), body), request.getUserPrincipal().getName());
+        catalogue.moveStock(MoveStock.read(sku, body), request.getUserPrincipal().getName());
     return switch (result) {
       case MovementResult.Moved(StockMovement movement) ->
           Response.status(Response.Status.CREATED).entity(movement.json()).build();
@@ -144,20 +140,6 @@ public class ProductResource {
           Response.ok(movement.json()).build();
       case MovementResult.Rejected rejected -> rejected.problem().toResponse();
     };
-  }
-
-  /**
-   * Returns the SKU from the path, after checking that JAX-RS has not truncated it.
-   *
-   * @throws ProblemException 400 {@code invalid-parameter} for an unencoded semicolon, which starts
-   *     a matrix parameter and could leave the SKU of another product
-   */
-  private String requireUntruncated(String sku) {
-    if (request.getRequestURI().indexOf(';') >= 0) {
-      throw new ProblemException(
-          CommonProblem.INVALID_PARAMETER, "A semicolon in the path must be percent-encoded.");
-    }
-    return sku;
   }
 
   private String locationOf(String sku) {

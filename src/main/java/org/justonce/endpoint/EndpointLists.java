@@ -18,10 +18,10 @@ public class EndpointLists {
 
   @Inject private EndpointQueries queries;
 
-  public Response endpoints(TenantScope tenant, String failingFlag, PageQuery page) {
-    boolean onlyFailing = Boolean.TRUE.equals(QueryParameter.truth("troubled", failingFlag));
+  public Response endpoints(TenantScope tenant, String troubled, PageQuery page) {
+    Boolean isTroubled = QueryParameter.truth("troubled", troubled);
     return page.respond(
-        (after, limit) -> queries.endpoints(tenant, onlyFailing, after, limit),
+        (after, limit) -> queries.endpoints(tenant, isTroubled, after, limit),
         Endpoint::json,
         Endpoint::id);
   }

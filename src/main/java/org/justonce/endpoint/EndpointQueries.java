@@ -52,15 +52,17 @@ public class EndpointQueries {
                     .findWhere("e.id = ? AND e.state <> 'DELETED'", validId).stream().findFirst());
   }
 
-  /** Lists endpoints; optionally only those that are failing or were switched off automatically. */
-  public List<Endpoint> endpoints(
-      TenantScope tenant, boolean onlyFailing, String after, int limit) {
-    String stateCondition =
-        onlyFailing
-            ? "(e.state IN ('GONE', 'GIVEN_UP') OR (e.state = 'ENABLED' AND e.failures > 0))"
-            : "e.state <> 'DELETED'";
+  /**
+   * Lists endpoints.
+   *
+   * @param isTroubled whether they are failing or were switched off automatically; null for all
+   */
+  public List<Endpoint> endpoints(TenantScope tenant, Boolean isTroubled, String after, int limit) {
+    String troubled =
+        "(e.state IN ('GONE', 'GIVEN_UP') OR (e.state = 'ENABLED' AND e.failures > 0))";
     return new ListQuery(EndpointStore.SELECT_WITH_OLDEST_WAITING)
-        .and(stateCondition)
+        .and("e.state <> 'DELETED'")
+        .and(isTroubled == null ? null : isTroubled ? troubled : "NOT " + troubled)
         .and("e.tenant = ?", tenant.singleTenant())
         .orderBy("e.id DESC")
         .after(after)

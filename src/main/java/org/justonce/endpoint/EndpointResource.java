@@ -76,8 +76,8 @@ public class EndpointResource {
 
   /** 200 with a page of endpoints, newest first; 400. */
   @GET
-  public Response list(@QueryParam("troubled") String onlyFailing, @BeanParam PageQuery page) {
-    return lists.endpoints(TenantScope.of(tenant()), onlyFailing, page);
+  public Response list(@QueryParam("troubled") String troubled, @BeanParam PageQuery page) {
+    return lists.endpoints(TenantScope.of(tenant()), troubled, page);
   }
 
   /** 200 with the endpoint, without its secret. */

@@ -16,7 +16,8 @@ public enum CommonProblem implements ProblemType {
       "invalid-parameter",
       400,
       "A request parameter is invalid",
-      "The path, a query parameter or a header has an invalid value.",
+      "The path, a query parameter or a header has an invalid value. Or a query parameter is"
+          + " unknown, empty or repeated.",
       "Correct the parameter that 'detail' names. If it names none, check the percent-encoding of path and"
           + " query, and the form of the headers."),
   UNREADABLE_BODY(

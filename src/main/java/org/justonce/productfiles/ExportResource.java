@@ -37,7 +37,7 @@ public class ExportResource {
   }
 
   private static TableFormat parseFormat(String format) {
-    if (format == null || format.isEmpty() || format.equals("csv")) {
+    if (format == null || format.equals("csv")) {
       return TableFormat.CSV;
     }
     if (format.equals("xlsx")) {

@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.justonce.application.paging.QueryParameter;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.ProblemException;
@@ -31,12 +30,6 @@ public record ImportOptions(
     TableChoices table, String currency, boolean allowsSimilarSkus, boolean skipsUnpriced) {
   /** The fields that a column can be mapped to, by parameters such as {@code priceColumn}. */
   public static final List<String> FIELDS = ProductColumns.ALL.stream().map(Column::key).toList();
-
-  static final List<String> PARAMETERS =
-      Stream.concat(
-              Stream.of("encoding", "currency", "sheet", "allowSimilarSkus", "skipUnpriced"),
-              FIELDS.stream().map(field -> field + "Column"))
-          .toList();
 
   /**
    * Parses the options from request parameters.

@@ -16,14 +16,12 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
-import java.util.Set;
 import org.justonce.application.http.FileBody;
 import org.justonce.application.http.FileUpload;
+import org.justonce.application.http.QueryParams;
 import org.justonce.application.paging.QueryParameter;
 import org.justonce.idempotency.Idempotent;
-import org.justonce.platform.CommonProblem;
 import org.justonce.platform.Problem;
-import org.justonce.platform.ProblemException;
 import org.justonce.security.Roles;
 
 /** The REST resource that imports products from a CSV or xlsx file. */
@@ -42,9 +40,25 @@ public class ImportResource {
   @POST
   @Idempotent
   @FileBody
+  @QueryParams({
+    "encoding",
+    "currency",
+    "sheet",
+    "allowSimilarSkus",
+    "skipUnpriced",
+    "skuColumn",
+    "nameColumn",
+    "priceColumn",
+    "priceMinorColumn",
+    "currencyColumn",
+    "stockColumn",
+    "onHandColumn",
+    "withdrawnColumn",
+    "handleColumn",
+    "trackStockColumn"
+  })
   @Consumes(MediaType.WILDCARD)
   public Response begin(@QueryParam("dryRun") String dryRun) {
-    rejectUnknownParameters(uri.getQueryParameters().keySet());
     boolean isDryRun = Boolean.TRUE.equals(QueryParameter.truth("dryRun", dryRun));
     ImportOptions options = ImportOptions.read(uri.getQueryParameters()::getFirst);
     ProductFile file = new ProductFile(FileUpload.take(request), options);
@@ -55,17 +69,6 @@ public class ImportResource {
             HttpHeaders.LOCATION,
             request.getContextPath() + "/api/v1/products/import/" + productImport.id())
         .build();
-  }
-
-  /** If it were ignored, a misspelt parameter such as {@code dryrun} would change products. */
-  private static void rejectUnknownParameters(Set<String> names) {
-    for (String name : names) {
-      if (!name.equals("dryRun") && !ImportOptions.PARAMETERS.contains(name)) {
-        throw new ProblemException(
-            CommonProblem.INVALID_PARAMETER,
-            "A parameter is none of dryRun, " + String.join(", ", ImportOptions.PARAMETERS) + ".");
-      }
-    }
   }
 
   /** Responds 200 with the import's progress and report, or 404. */

@@ -5,7 +5,6 @@ import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
-import jakarta.servlet.http.HttpServletResponse;
 import jakarta.ws.rs.ForbiddenException;
 import jakarta.ws.rs.HttpMethod;
 import jakarta.ws.rs.Priorities;
@@ -20,14 +19,16 @@ import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.ext.Provider;
 import java.io.IOException;
 import java.lang.annotation.Annotation;
-import java.util.Set;
+import java.lang.reflect.Method;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.justonce.admin.api.TenantChecked;
 import org.justonce.admin.approval.ApprovalProblem;
 import org.justonce.application.TenantScope;
+import org.justonce.application.http.AcceptedInput;
 import org.justonce.application.http.FileBody;
 import org.justonce.application.http.FileUpload;
-import org.justonce.application.http.IgnoredParameters;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.idempotency.UnprotectedCalls;
 import org.justonce.inquiry.Ownership;
@@ -49,8 +50,9 @@ import org.justonce.security.ApiClient;
 import org.justonce.security.CurrentCaller;
 
 /**
- * The JAX-RS filter around every resource method: checks role and tenant, reads the body, limits
- * concurrency and sets cache headers. {@code IdempotencyFilter} sees the request next.
+ * The JAX-RS filter around every resource method: checks role and tenant, reads the body, rejects
+ * input that the method would ignore, limits concurrency and sets cache headers. {@code
+ * IdempotencyFilter} sees the request next.
  */
 @Provider
 @ApplicationScoped
@@ -58,10 +60,8 @@ import org.justonce.security.CurrentCaller;
 public class ResourceFilter implements ContainerRequestFilter, ContainerResponseFilter {
 
   @Context private HttpServletRequest request;
-  @Context private HttpServletResponse servletResponse;
   @Context private ResourceInfo resourceInfo;
 
-  @Inject private IgnoredParameters ignoredParameters;
   @Inject private Ownership ownership;
   @Inject private RequestBody bodyReader;
   @Inject private ReplayedPayments replayedPayments;
@@ -69,15 +69,13 @@ public class ResourceFilter implements ContainerRequestFilter, ContainerResponse
   /** Limits the concurrent requests that the idempotency filter does not limit. */
   @Inject private UnprotectedCalls concurrencyPermits;
 
+  private final Map<Method, AcceptedInput> acceptedInputs = new ConcurrentHashMap<>();
+
   @Override
   public void filter(ContainerRequestContext context) throws IOException {
     String id = context.getUriInfo().getPathParameters().getFirst("id");
     if (request.getQueryString() != null) {
-      Set<String> names = queryParameterNames(context);
-      if (annotation(FileBody.class) == null) {
-        // Warn on the servlet response, so the header is not stored but replays and errors have it.
-        ignoredParameters.report(resourceInfo.getResourceMethod(), names, servletResponse);
-      }
+      requireWellFormedQuery(context);
     }
     requireRole(context);
     requireOwnTenant(id);
@@ -88,6 +86,10 @@ public class ResourceFilter implements ContainerRequestFilter, ContainerResponse
       LockedRows.announce(request, () -> OrderedSkus.readFrom(context.getEntityStream()));
     }
     readBody(context);
+    // Providers decide what they send with an inbound webhook.
+    if (annotation(AsSent.class) == null) {
+      rejectUnreadInput(context);
+    }
     // The permit is taken after reading the body, so that a slow client does not hold one.
     if (KeyHeader.isSafe(context.getMethod()) || annotation(Idempotent.class) == null) {
       concurrencyPermits.begin(request);
@@ -110,13 +112,26 @@ public class ResourceFilter implements ContainerRequestFilter, ContainerResponse
   }
 
   /** RESTEasy parses the query at its first use, and only then finds that it is malformed. */
-  private static Set<String> queryParameterNames(ContainerRequestContext context) {
+  private static void requireWellFormedQuery(ContainerRequestContext context) {
     try {
-      return context.getUriInfo().getQueryParameters().keySet();
+      context.getUriInfo().getQueryParameters();
     } catch (IllegalArgumentException e) {
       throw new ProblemException(
           CommonProblem.INVALID_PARAMETER,
           "The query has a malformed escape, or a character that must be percent-encoded.");
+    }
+  }
+
+  /** Runs before the idempotency key is claimed, so the corrected request can keep its key. */
+  private void rejectUnreadInput(ContainerRequestContext context) throws IOException {
+    AcceptedInput accepted =
+        acceptedInputs.computeIfAbsent(resourceInfo.getResourceMethod(), AcceptedInput::of);
+    // A server may leave ";jsessionid=" out of the URI, but not out of the URL.
+    String url = request.getRequestURL().toString();
+    accepted.checkParameters(
+        url.substring(url.indexOf('/', url.indexOf("://") + 3)), request.getQueryString());
+    if (!accepted.readsBody() && RequestBody.received(context).length > 0) {
+      AcceptedInput.requireNoFields(context.getEntityStream().readAllBytes());
     }
   }
 

@@ -156,7 +156,7 @@ abstract class OrderPageContract {
   void withoutATenantThoseOfAllAreFound() {
     List<String> all =
         found(
-            new OrderFilter(TenantScope.ALL, null, null, null, null, null, false, false, Map.of()),
+            new OrderFilter(TenantScope.ALL, null, null, null, null, null, null, null, Map.of()),
             null,
             1000);
     assertThat(all)
@@ -176,8 +176,8 @@ abstract class OrderPageContract {
             null,
             START,
             START.plusNanos(3_000),
-            false,
-            false,
+            null,
+            null,
             Map.of());
     assertThat(found(between, null, 100)).isEqualTo(ids(null, null, 100).subList(1, 5));
     assertThat(found(between, cursorAfter(3), 100)).isEqualTo(ids(null, null, 100).subList(3, 5));
@@ -207,14 +207,14 @@ abstract class OrderPageContract {
     assertThat(
             found(
                 new OrderFilter(
-                    TenantScope.ALL, null, null, reference, null, null, false, false, Map.of()),
+                    TenantScope.ALL, null, null, reference, null, null, null, null, Map.of()),
                 null,
                 100))
         .containsExactly(all.get(0), all.get(1));
     assertThat(
             found(
                 new OrderFilter(
-                    TenantScope.ALL, null, null, reference, null, null, false, false, Map.of()),
+                    TenantScope.ALL, null, null, reference, null, null, null, null, Map.of()),
                 cursorAfter(1),
                 100))
         .containsExactly(all.get(1));
@@ -227,8 +227,8 @@ abstract class OrderPageContract {
                     reference,
                     null,
                     null,
-                    false,
-                    false,
+                    null,
+                    null,
                     Map.of()),
                 null,
                 100))
@@ -245,7 +245,7 @@ abstract class OrderPageContract {
     assertThat(
             found(
                 new OrderFilter(
-                    TenantScope.ALL, null, null, reference, null, null, false, false, Map.of()),
+                    TenantScope.ALL, null, null, reference, null, null, null, null, Map.of()),
                 null,
                 100))
         .as("an operator has applied it to another order")

@@ -56,9 +56,9 @@ class OrderPagePostgresTest extends OrderPageContract {
     fill();
     List<OrderFilter> searches =
         List.of(
-            new OrderFilter(TenantScope.ALL, null, null, null, null, null, false, false, Map.of()),
+            new OrderFilter(TenantScope.ALL, null, null, null, null, null, null, null, Map.of()),
             new OrderFilter(
-                TenantScope.ALL, OrderStatus.PAID, null, null, null, null, false, false, Map.of()),
+                TenantScope.ALL, OrderStatus.PAID, null, null, null, null, null, null, Map.of()),
             new OrderFilter(
                 TenantScope.ALL,
                 OrderStatus.INVENTORY_RESERVED,
@@ -66,11 +66,11 @@ class OrderPagePostgresTest extends OrderPageContract {
                 null,
                 null,
                 null,
-                false,
-                false,
+                null,
+                null,
                 Map.of()),
             new OrderFilter(
-                TenantScope.of("many-3"), null, null, null, null, null, false, false, Map.of()),
+                TenantScope.of("many-3"), null, null, null, null, null, null, null, Map.of()),
             new OrderFilter(
                 TenantScope.of("many-1"),
                 OrderStatus.EXPIRED,
@@ -78,19 +78,17 @@ class OrderPagePostgresTest extends OrderPageContract {
                 null,
                 null,
                 null,
-                false,
-                false,
+                null,
+                null,
                 Map.of()),
             new OrderFilter(
-                TenantScope.of("nobody"), null, null, null, null, null, false, false, Map.of()),
+                TenantScope.of("nobody"), null, null, null, null, null, null, null, Map.of()),
             new OrderFilter(
-                TenantScope.ALL, null, null, "many-7", null, null, false, false, Map.of()),
+                TenantScope.ALL, null, null, "many-7", null, null, null, null, Map.of()),
             new OrderFilter(
-                TenantScope.ALL, null, null, "nothing", null, null, false, false, Map.of()),
-            new OrderFilter(
-                TenantScope.ALL, null, null, null, MIDDLE, null, false, false, Map.of()),
-            new OrderFilter(
-                TenantScope.ALL, null, null, null, null, MIDDLE, false, false, Map.of()));
+                TenantScope.ALL, null, null, "nothing", null, null, null, null, Map.of()),
+            new OrderFilter(TenantScope.ALL, null, null, null, MIDDLE, null, null, null, Map.of()),
+            new OrderFilter(TenantScope.ALL, null, null, null, null, MIDDLE, null, null, Map.of()));
     for (OrderFilter search : searches) {
       for (ListCursor after : Stream.of((ListCursor) null, new ListCursor(MIDDLE, "o")).toList()) {
         assertThat(rowsRead(search, after, "auto"))

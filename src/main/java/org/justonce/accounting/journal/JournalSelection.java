@@ -62,6 +62,9 @@ public record JournalSelection(
         day.apply("valueFrom") == null && day.apply("valueTo") == null
             ? ReportPeriod.read(parameters.apply("from"), parameters.apply("to"), tenant).from()
             : day.apply("from");
+    QueryParameter.requireInOrder("from", day.apply("from"), "to", day.apply("to"));
+    QueryParameter.requireInOrder(
+        "valueFrom", day.apply("valueFrom"), "valueTo", day.apply("valueTo"));
     JournalCursor after = QueryParameter.cursor(parameters.apply("after"), JournalCursor::decode);
     Boolean isAllocated = QueryParameter.truth("allocated", parameters.apply("allocated"));
     String currency = QueryParameter.text("currency", parameters.apply("currency"));

@@ -138,7 +138,7 @@ public class AdminApiKeyResource {
   }
 
   private static String readReason(String reason) {
-    if (reason == null || reason.isEmpty()) {
+    if (reason == null) {
       return null;
     }
     if (!StoredText.FORM.matcher(reason).matches()) {

@@ -40,10 +40,10 @@ public class AdminEndpointResource {
   @GET
   public Response list(
       @QueryParam("tenant") String tenant,
-      @QueryParam("troubled") String failingOnly,
+      @QueryParam("troubled") String troubled,
       @BeanParam PageQuery page) {
     return listResponses.endpoints(
-        TenantScope.ofFilter(QueryParameter.text("tenant", tenant)), failingOnly, page);
+        TenantScope.ofFilter(QueryParameter.text("tenant", tenant)), troubled, page);
   }
 
   /** Responds 200 with the endpoint. Errors: 404. */

@@ -16,6 +16,7 @@ import jakarta.ws.rs.core.Response;
 import org.justonce.application.json.NullableText;
 import org.justonce.application.paging.PageRequest;
 import org.justonce.application.paging.QueryParameter;
+import org.justonce.application.paging.TimeRange;
 import org.justonce.messaging.FailedMessage;
 import org.justonce.messaging.MessageCursor;
 import org.justonce.messaging.MessageFilter;
@@ -39,12 +40,13 @@ public class AdminFailureResource {
       @QueryParam("failedAfter") String failedAfter,
       @QueryParam("failedBefore") String failedBefore,
       @BeanParam PageRequest page) {
+    TimeRange period = QueryParameter.between("failed", failedAfter, failedBefore);
     MessageFilter filter =
         new MessageFilter(
             QueryParameter.text("consumer", consumer),
             QueryParameter.text("messageId", messageId),
-            QueryParameter.instant("failedAfter", failedAfter),
-            QueryParameter.instant("failedBefore", failedBefore));
+            period.after(),
+            period.before());
     MessageCursor after = page.after(MessageCursor::decode);
     return page.respond(
         limit -> messages.failed(filter, after, limit),

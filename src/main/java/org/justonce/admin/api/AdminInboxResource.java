@@ -15,6 +15,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.justonce.application.paging.PageRequest;
 import org.justonce.application.paging.QueryParameter;
+import org.justonce.application.paging.TimeRange;
 import org.justonce.messaging.MessageCursor;
 import org.justonce.messaging.MessageFilter;
 import org.justonce.messaging.MessageQueries;
@@ -38,12 +39,13 @@ public class AdminInboxResource {
       @QueryParam("receivedAfter") String receivedAfter,
       @QueryParam("receivedBefore") String receivedBefore,
       @BeanParam PageRequest page) {
+    TimeRange period = QueryParameter.between("received", receivedAfter, receivedBefore);
     MessageFilter filter =
         new MessageFilter(
             QueryParameter.text("consumer", consumer),
             QueryParameter.text("messageId", messageId),
-            QueryParameter.instant("receivedAfter", receivedAfter),
-            QueryParameter.instant("receivedBefore", receivedBefore));
+            period.after(),
+            period.before());
     MessageCursor after = page.after(MessageCursor::decode);
     return page.respond(
         limit -> messages.taken(filter, after, limit),

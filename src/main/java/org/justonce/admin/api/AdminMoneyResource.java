@@ -33,8 +33,6 @@ import org.justonce.application.http.PreferredLanguage;
 import org.justonce.application.paging.ListCursor;
 import org.justonce.application.paging.PageRequest;
 import org.justonce.application.paging.QueryParameter;
-import org.justonce.platform.CommonProblem;
-import org.justonce.platform.ProblemException;
 import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
 import org.justonce.spreadsheet.TableFormat;
@@ -94,14 +92,7 @@ public class AdminMoneyResource {
    */
   @GET
   @Path("check")
-  public Response check(
-      @QueryParam("from") String from,
-      @QueryParam("to") String to,
-      @QueryParam("tenant") String tenant) {
-    if (!scope(tenant).isAll()) {
-      throw new ProblemException(
-          CommonProblem.INVALID_PARAMETER, "The check is of all tenants together.");
-    }
+  public Response check(@QueryParam("from") String from, @QueryParam("to") String to) {
     if (from == null && to == null) {
       return checkResponse(
           JSON.createObjectBuilder(), report.checkAllTime(), report.findings(null));

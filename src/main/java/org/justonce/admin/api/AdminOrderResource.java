@@ -30,7 +30,6 @@ import org.justonce.application.json.RequestDocument;
 import org.justonce.application.paging.ListParameters;
 import org.justonce.application.paging.PageResponse;
 import org.justonce.application.paging.QueryParameter;
-import org.justonce.application.paging.TimeRange;
 import org.justonce.correction.Correction;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.order.ChangeResult;
@@ -89,9 +88,7 @@ public class AdminOrderResource {
             uri.getQueryParameters(),
             CurrentCaller.tenantFilter(QueryParameter.text("tenant", tenant)),
             QueryParameter.text("providerRef", providerRef),
-            new TimeRange(
-                QueryParameter.instant("createdAfter", createdAfter),
-                QueryParameter.instant("createdBefore", createdBefore)));
+            QueryParameter.between("created", createdAfter, createdBefore));
     ListParameters<OrderStatus> page = parameters.page();
     List<OrderView> found = orders.list(filter, page.after(), page.limit() + 1);
     return PageResponse.of(

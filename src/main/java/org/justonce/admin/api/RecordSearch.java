@@ -2,6 +2,7 @@ package org.justonce.admin.api;
 
 import java.util.List;
 import org.justonce.application.paging.QueryParameter;
+import org.justonce.application.paging.TimeRange;
 import org.justonce.idempotency.RecordFilter;
 import org.justonce.idempotency.StoredRecord;
 import org.justonce.security.KeyScopes;
@@ -20,11 +21,12 @@ public record RecordSearch(
     String ofTenant = QueryParameter.text("tenant", tenant);
     String ofKey = QueryParameter.text("key", key);
     List<String> tenants = ofTenant == null ? null : List.of(ofTenant);
+    TimeRange period = QueryParameter.between("created", createdAfter, createdBefore);
     return new RecordFilter(
         tenants == null && ofKey != null ? scopes.all() : tenants,
         ofKey,
         QueryParameter.name("state", state, StoredRecord.State.class),
-        QueryParameter.instant("createdAfter", createdAfter),
-        QueryParameter.instant("createdBefore", createdBefore));
+        period.after(),
+        period.before());
   }
 }

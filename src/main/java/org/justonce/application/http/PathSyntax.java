@@ -15,7 +15,7 @@ public final class PathSyntax {
 
   private PathSyntax() {}
 
-  /** Whether the percent-encoded bytes of a raw path are UTF-8. */
+  /** Whether the percent-encoded bytes of a raw path or query are UTF-8. */
   public static boolean isUtf8(String rawPath) {
     try {
       for (Matcher escapes = ESCAPES.matcher(rawPath); escapes.find(); ) {

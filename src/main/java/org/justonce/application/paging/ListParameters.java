@@ -4,7 +4,7 @@ import org.justonce.platform.PageLimit;
 import org.justonce.platform.ProblemException;
 
 /**
- * The query parameters of a list; an empty one counts as absent.
+ * The query parameters of a list.
  *
  * @param <S> the states that its entries have
  * @param status null for any

@@ -2,7 +2,6 @@ package org.justonce.application.paging;
 
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
@@ -15,9 +14,13 @@ import org.justonce.platform.StoredInstant;
 import org.justonce.platform.StoredText;
 
 /**
- * Reads the query parameters of lists: an empty one counts as absent, and an absent one is null.
+ * Reads the query parameters of lists. An absent one is null, and so is an empty field of a console
+ * form; the API rejects an empty parameter before it gets here.
  */
 public final class QueryParameter {
+
+  /** The last day whose end the databases can store. */
+  private static final LocalDate LAST_DAY = LocalDate.of(9999, 12, 30);
 
   private QueryParameter() {}
 
@@ -80,15 +83,41 @@ public final class QueryParameter {
     if (text == null) {
       return null;
     }
+    Instant instant;
     try {
-      Instant instant = Instant.parse(text);
-      if (StoredInstant.isStorable(instant)) {
-        return instant;
-      }
-    } catch (DateTimeParseException e) {
-      // said below
+      instant = Instant.parse(text);
+    } catch (DateTimeParseException _) {
+      throw invalid("'" + name + "' must be a UTC time such as 2030-12-31T23:59:59Z.");
     }
-    throw invalid("'" + name + "' must be a UTC time such as 2030-12-31T23:59:59Z.");
+    if (!StoredInstant.isStorable(instant)) {
+      throw invalid("'" + name + "' must be in the years 1970 to 9999.");
+    }
+    return instant;
+  }
+
+  /**
+   * The time between the parameters {@code <prefix>After} and {@code <prefix>Before}, each an
+   * {@link #instant} that does not belong to it.
+   *
+   * @throws ProblemException 400 {@code invalid-parameter}
+   */
+  public static TimeRange between(String prefix, String after, String before) {
+    TimeRange range =
+        new TimeRange(instant(prefix + "After", after), instant(prefix + "Before", before));
+    requireInOrder(prefix + "After", range.after(), prefix + "Before", range.before());
+    return range;
+  }
+
+  /**
+   * Rejects a reversed period, whose empty list would look like an answer. An end may be null.
+   *
+   * @throws ProblemException 400 {@code invalid-parameter}
+   */
+  public static <T extends Comparable<? super T>> void requireInOrder(
+      String startName, T start, String endName, T end) {
+    if (start != null && end != null && start.compareTo(end) > 0) {
+      throw invalid("'%s' must not be after '%s'.".formatted(startName, endName));
+    }
   }
 
   /**
@@ -101,16 +130,16 @@ public final class QueryParameter {
     if (text == null) {
       return null;
     }
+    LocalDate day;
     try {
-      LocalDate day = LocalDate.parse(text);
-      if (StoredInstant.isStorable(day.atStartOfDay(ZoneOffset.UTC).toInstant())
-          && StoredInstant.isStorable(day.plusDays(1).atStartOfDay(ZoneOffset.UTC).toInstant())) {
-        return day;
-      }
-    } catch (DateTimeParseException e) {
-      // said below
+      day = LocalDate.parse(text);
+    } catch (DateTimeParseException _) {
+      throw invalid("'" + name + "' must be a day such as 2030-12-31.");
     }
-    throw invalid("'" + name + "' must be a day such as 2030-12-31.");
+    if (day.isBefore(LocalDate.EPOCH) || day.isAfter(LAST_DAY)) {
+      throw invalid("'%s' must be from %s to %s.".formatted(name, LocalDate.EPOCH, LAST_DAY));
+    }
+    return day;
   }
 
   /**
@@ -124,10 +153,19 @@ public final class QueryParameter {
         TimeRange.ofDays(
             isTime(from) ? null : day("from", from), isTime(to) ? null : day("to", to));
     Instant end = isTime(to) ? instant("to", to).plus(1, ChronoUnit.MICROS) : null;
-    return days.intersect(
-        new TimeRange(
-            isTime(from) ? instant("from", from).minus(1, ChronoUnit.MICROS) : null,
-            end != null && StoredInstant.isStorable(end) ? end : null));
+    TimeRange period =
+        days.intersect(
+            new TimeRange(
+                isTime(from) ? instant("from", from).minus(1, ChronoUnit.MICROS) : null,
+                end != null && StoredInstant.isStorable(end) ? end : null));
+    if (period.after() != null && period.before() != null) {
+      requireInOrder(
+          "from",
+          period.after().plus(1, ChronoUnit.MICROS),
+          "to",
+          period.before().minus(1, ChronoUnit.MICROS));
+    }
+    return period;
   }
 
   private static boolean isTime(String value) {

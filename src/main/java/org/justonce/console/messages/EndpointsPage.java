@@ -4,6 +4,7 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import org.justonce.application.TenantScope;
+import org.justonce.application.paging.QueryParameter;
 import org.justonce.console.page.PageParameters;
 import org.justonce.console.page.PagedList;
 import org.justonce.endpoint.Endpoint;
@@ -21,7 +22,7 @@ public class EndpointsPage extends PagedList<Endpoint> {
         limit ->
             queries.endpoints(
                 TenantScope.ofFilter(PageParameters.text("tenant")),
-                Boolean.parseBoolean(PageParameters.text("troubled")),
+                QueryParameter.truth("troubled", PageParameters.text("troubled")),
                 PageParameters.text("after"),
                 limit),
         Endpoint::id);

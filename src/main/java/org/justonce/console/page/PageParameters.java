@@ -109,7 +109,8 @@ public final class PageParameters {
       throw invalid("'from' must not be after the last day.");
     }
     TimeRange days = from == null && to == null ? lastHours() : TimeRange.ofDays(from, to);
-    return days.intersect(new TimeRange(instant(prefix + "After"), instant(prefix + "Before")));
+    return days.intersect(
+        QueryParameter.between(prefix, text(prefix + "After"), text(prefix + "Before")));
   }
 
   /**
@@ -148,10 +149,6 @@ public final class PageParameters {
     return hours == null
         ? TimeRange.UNBOUNDED
         : new TimeRange(StoredInstant.now().minus(Duration.ofHours(Long.parseLong(hours))), null);
-  }
-
-  private static Instant instant(String name) {
-    return QueryParameter.instant(name, text(name));
   }
 
   /** Returns the requested export format, or empty if the HTML page is requested. */

@@ -77,8 +77,8 @@ public class OrderListParameters {
         providerRef,
         period.after(),
         period.before(),
-        Boolean.TRUE.equals(QueryParameter.truth("overdue", overdue)),
-        Boolean.TRUE.equals(QueryParameter.truth("owed", owed)),
+        QueryParameter.truth("overdue", overdue),
+        QueryParameter.truth("owed", owed),
         customerOf(query));
   }
 
@@ -91,15 +91,11 @@ public class OrderListParameters {
         continue;
       }
       String key = name.equals(EMAIL) ? EMAIL : name.substring(METADATA.length());
-      for (String sent : query.get(name)) {
-        String value = sent == null ? "" : sent.strip();
-        if (value.isEmpty()) {
-          errors.add(new FieldError(name, "required", "must not be empty"));
-        } else if (key.equals(EMAIL) && value.contains(" ")) {
-          errors.add(new FieldError(name, "form", "must have no space. Send a plus sign as %2B"));
-        } else if (!customer.computeIfAbsent(key, first -> value).equals(value)) {
-          errors.add(new FieldError(name, "duplicate", "must have only one value"));
-        }
+      String value = query.get(name).getFirst().strip();
+      if (key.equals(EMAIL) && value.contains(" ")) {
+        errors.add(new FieldError(name, "form", "must have no space. Send a plus sign as %2B"));
+      } else if (!customer.computeIfAbsent(key, _ -> value).equals(value)) {
+        errors.add(new FieldError(name, "duplicate", "must have only one value"));
       }
     }
     if (!errors.isEmpty()) {

@@ -13,8 +13,8 @@ import org.justonce.order.OrderStatus;
  *     no order
  * @param createdAfter exclusive
  * @param createdBefore exclusive
- * @param onlyOverdue whether the orders must be unpaid invoices past their due date
- * @param onlyOwed whether the orders must be paid, but lack money again
+ * @param isOverdue whether the orders are unpaid invoices past their due date
+ * @param isOwed whether the orders are paid, but lack money again
  * @param customer the whole values that searchable metadata keys must have; empty for any customer
  */
 public record OrderFilter(
@@ -24,6 +24,6 @@ public record OrderFilter(
     String providerRef,
     Instant createdAfter,
     Instant createdBefore,
-    boolean onlyOverdue,
-    boolean onlyOwed,
+    Boolean isOverdue,
+    Boolean isOwed,
     Map<String, String> customer) {}

@@ -94,12 +94,21 @@ public class OrderList {
       return this == INVENTORY_RESERVED || this == OVERDUE || this == HELD || this == LAPSING;
     }
 
+    /** Returns SQL for the orders that are in this state, or that are not; null for all. */
+    private String condition(Database database, Boolean isInState) {
+      if (isInState == null) {
+        return null;
+      }
+      return isInState ? condition(database) : "NOT (" + condition(database) + ")";
+    }
+
     /** Returns SQL without parameters, so that a generic plan can use the partial indexes. */
     private String condition(Database database) {
       return switch (this) {
         case REFUNDED -> "refunded_minor > 0";
         case DISPUTED -> "disputed_minor > 0";
-        case OVERDUE -> "status = 'INVENTORY_RESERVED' AND due_at <= CURRENT_TIMESTAMP";
+        case OVERDUE ->
+            "status = 'INVENTORY_RESERVED' AND due_at IS NOT NULL AND due_at <= CURRENT_TIMESTAMP";
         case OWED -> OrderBalance.IS_OWED_SQL;
         case HELD -> "authorization_status IN ('HELD', 'CAPTURING')";
         case LAPSING -> "id IN (SELECT h.order_id FROM " + expiringHoldsSql(database) + ")";
@@ -250,7 +259,7 @@ public class OrderList {
     Filter filter =
         new Filter(
             parameters.tenant(),
-            parameters.onlyOverdue() ? State.OVERDUE : null,
+            null,
             parameters.reference(),
             parameters.providerRef(),
             null,
@@ -268,7 +277,8 @@ public class OrderList {
             : index.withValues(parameters.customer(), selection)) {
       applyFilter(orders, filter, database)
           .and("status = ?", parameters.status())
-          .and(parameters.onlyOwed() ? OrderBalance.IS_OWED_SQL : null)
+          .and(State.OVERDUE.condition(database, parameters.isOverdue()))
+          .and(State.OWED.condition(database, parameters.isOwed()))
           .newestAfter(after)
           .columns(entityManager, database, limit, "")
           .forEach(columns -> ids.add(columns[0]));

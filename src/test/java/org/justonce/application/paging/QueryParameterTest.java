@@ -31,6 +31,17 @@ class QueryParameterTest {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"1969-12-31", "9999-12-31", "+999999999-12-31"})
+  void aDayOutOfRangeIsToldTheRange(String day) {
+    assertThatThrownBy(() -> QueryParameter.day("to", day))
+        .isInstanceOfSatisfying(
+            ProblemException.class,
+            e ->
+                assertThat(e.problem().detail())
+                    .isEqualTo("'to' must be from 1970-01-01 to 9999-12-30."));
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"a\tb", "a\0b", "\0", "\ud800"})
   void controlCharactersAndLoneSurrogatesAreRejected(String value) {
     assertThatThrownBy(() -> QueryParameter.text("providerRef", value))

@@ -148,7 +148,7 @@ public class EchoResource {
     return body.toString();
   }
 
-  /** Takes no body and ignores one. */
+  /** Takes no body. */
   @POST
   @Path("nothing")
   @Produces(PLAIN)

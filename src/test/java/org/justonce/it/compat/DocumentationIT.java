@@ -18,10 +18,8 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.justonce.application.http.FileBody;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
@@ -38,8 +36,6 @@ class DocumentationIT {
   /** What else stands in a path of the document is no operation. */
   private static final Set<String> VERBS =
       Set.of("get", "post", "put", "delete", "patch", "head", "options", "trace");
-
-  private static final String IGNORED = "Justonce-Ignored-Parameters";
 
   private final Site site;
   private final JsonObject document;
@@ -100,36 +96,6 @@ class DocumentationIT {
         .getJsonObject("paths")
         .getJsonObject(verbAndPath[1])
         .getJsonObject(verbAndPath[0].toLowerCase());
-  }
-
-  /** The import rejects what it does not know. */
-  @Test
-  void eachOperationNamesAnUnknownParameterAndNoDocumentedOne() {
-    for (JavaMethod method : resourceMethods) {
-      String[] verbAndPath = verbAndPath(method).split(" ");
-      String documented =
-          Stream.of(
-                  document.getJsonObject("paths").getJsonObject(verbAndPath[1]), operation(method))
-              .filter(described -> described.containsKey("parameters"))
-              .flatMap(described -> described.getJsonArray("parameters").stream())
-              .map(JsonValue::asJsonObject)
-              .filter(parameter -> parameter.getString("in").equals("query"))
-              .map(parameter -> "&" + parameter.getString("name") + "=x")
-              .collect(Collectors.joining());
-      if (documented.isEmpty() && !method.isAnnotatedWith(GET.class)) {
-        continue;
-      }
-      String target = verbAndPath[1].replaceAll("\\{[^}]*}", "x") + "?unknown=1" + documented;
-
-      Answer answer = site.as(Api.OPERATOR).call(verbAndPath[0], target, null).send();
-
-      if (method.isAnnotatedWith(FileBody.class)) {
-        assertThat(answer.summary()).isEqualTo("400 invalid-parameter");
-        assertThat(answer.headers(IGNORED)).isEmpty();
-      } else {
-        assertThat(answer.headers(IGNORED)).as(target).containsExactly("unknown");
-      }
-    }
   }
 
   @Test

@@ -219,30 +219,19 @@ class HostileRequestsIT {
     }
   }
 
-  @Test
-  void matrixParametersAreNoPartOfTheLocation() {
-    Answer answer =
-        site.acme()
-            .post("/api/v1/orders;%7Bx%7D", Api.orderBody(TestArchive.sku(0), 1))
-            .key(id)
-            .send();
-    assertThat(answer.status()).isEqualTo(201);
-    assertThat(answer.header("Location")).contains("/api/v1/orders/" + answer.orderId());
-  }
-
   @ParameterizedTest
-  @ValueSource(strings = {";a=b", ";", "?a", "?a=b"})
-  void whateverStandsBehindThePathIsPartOfTheRequest(String more) {
+  @ValueSource(strings = {";a=b", ";", ";%7Bx%7D", "?a", "?a=b"})
+  void whateverStandsBehindThePathIsRejectedAndNotReplayed(String more) {
     String body = Api.orderBody(TestArchive.sku(0), 1);
     assertThat(site.acme().post(Api.ORDERS, body).key(id).send().status()).isEqualTo(201);
     assertThat(site.acme().post(Api.ORDERS + more, body).key(id).send().summary())
-        .isEqualTo("409 idempotency-key-reused");
+        .isEqualTo("400 invalid-parameter");
   }
 
   @Test
   @OnLibertyOnly("Payara takes it out of the path")
   void soIsTheIdOfASession() {
-    whateverStandsBehindThePathIsPartOfTheRequest(";jsessionid=x");
+    whateverStandsBehindThePathIsRejectedAndNotReplayed(";jsessionid=x");
   }
 
   @Test

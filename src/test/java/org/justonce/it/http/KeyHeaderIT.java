@@ -88,13 +88,12 @@ class KeyHeaderIT {
 
   @Test
   void anotherQueryIsAnotherRequest() {
-    String path = Api.ORDERS + "?to=";
-    String body = Api.orderBody(TestArchive.sku(30), 1);
-    assertThat(site.acme().post(path + "a", body).key(id).send().status()).isEqualTo(201);
-    assertThat(site.acme().post(path + "a", body).key(id).send().isReplay()).isTrue();
-    assertReused(site.acme().post(path + "b", body).key(id));
-    assertReused(site.acme().post(Api.ORDERS, body).key(id));
-    assertReused(site.acme().post(Api.ORDERS + "?", body).key(id));
+    String path = "/api/v1/test/answers/streamed";
+    assertThat(site.acme().post(path + "?length=1").key(id).send().status()).isEqualTo(200);
+    assertThat(site.acme().post(path + "?length=1").key(id).send().isReplay()).isTrue();
+    assertReused(site.acme().post(path + "?length=2").key(id));
+    assertReused(site.acme().post(path).key(id));
+    assertReused(site.acme().post(path + "?length=1&").key(id));
   }
 
   @Test

@@ -118,7 +118,7 @@ class RequestBodiesIT {
             "{\"tags\":[\"\u20ac\"],\"pieces\":3,\"name\":\"Gr\u00fc\u00dfe\"}",
             "Parcel[name=Gr\u00fc\u00dfe, pieces=3, tags=[\u20ac]]"),
         Sample.of("nothing", null, "", "nothing"),
-        Sample.of("nothing", "text/plain", "ignored", "nothing"));
+        Sample.of("nothing", "application/json", "{}", "nothing"));
   }
 
   private static Sample latin(String operation, String text) {
@@ -170,7 +170,8 @@ class RequestBodiesIT {
   }
 
   private Call call(Sample sample, Transfer transfer) {
-    String path = ECHO + sample.operation() + "?name=query";
+    String path =
+        ECHO + sample.operation() + (sample.operation().equals("form") ? "?name=query" : "");
     byte[] body = transfer.isGzip() ? Gzip.pack(sample.body()) : sample.body();
     Call call =
         transfer.isChunked()

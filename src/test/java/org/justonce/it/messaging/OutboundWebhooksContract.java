@@ -149,6 +149,7 @@ abstract class OutboundWebhooksContract {
         .isEqualTo("GONE");
     assertThat(operator.get(adminEndpoints + "?troubled=true&tenant=" + shop.tenant).send().text())
         .contains(id);
+    assertThat(shop.api.get(ENDPOINTS + "?troubled=false").send().text()).doesNotContain(id);
     assertThat(
             operator
                 .get(adminEndpoints + "/" + id + "/deliveries?state=WAITING")

@@ -66,7 +66,7 @@ class AdminApiIT {
   @Test
   void theListDoesNotShowTheEventsThatWereReceived() {
     kept.lost();
-    assertThat(operator.get(Api.ADMIN_PAYMENTS + "?status=UNAPPLIED&limit=1&after=").send().text())
+    assertThat(operator.get(Api.ADMIN_PAYMENTS + "?status=UNAPPLIED&limit=1").send().text())
         .contains("claimedOrderId")
         .doesNotContain("rawEvent");
   }
@@ -226,7 +226,7 @@ class AdminApiIT {
     String newest = site.acme().newOrder();
     String since = Api.ADMIN_ORDERS + "?createdAfter=" + from;
     assertThat(walk(since + "&limit=1")).containsSubsequence(newest, theirs, ours);
-    assertThat(walk(since + "&limit=1&tenant=acme&after="))
+    assertThat(walk(since + "&limit=1&tenant=acme"))
         .containsSubsequence(newest, ours)
         .doesNotContain(theirs);
     assertThat(walk(since + "&limit=2&status=PAID")).contains(theirs).doesNotContain(ours, newest);

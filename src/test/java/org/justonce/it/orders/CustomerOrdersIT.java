@@ -20,8 +20,6 @@ import org.justonce.it.rig.TestBed;
 /** Builds "my orders" as a shop does, on a server with the default searchable keys. */
 class CustomerOrdersIT {
 
-  private static final String IGNORED = "Justonce-Ignored-Parameters";
-
   private final String surname = "Z" + UUID.randomUUID().toString().replace("-", "");
   private final String email = "ann+" + surname + "@example.org";
   private final String byEmail = "?email=" + URLEncoder.encode(email, UTF_8);
@@ -53,7 +51,6 @@ class CustomerOrdersIT {
   }
 
   private static List<String> ids(Answer page) {
-    assertThat(page.assertStatus(200).header(IGNORED)).isEmpty();
     return page.items().stream().map(order -> order.getString("id")).toList();
   }
 
@@ -91,14 +88,18 @@ class CustomerOrdersIT {
 
   @Test
   void aFilterThatCannotWorkIsRejectedInBothApis() {
-    for (String query : List.of("?metadata.phone=1", "?email=", "?email", "?email=" + email)) {
+    for (String query : List.of("?metadata.phone=1", "?email=" + email)) {
       assertThat(site.acme().get(Api.ORDERS + query).send().summary())
           .as(query)
           .isEqualTo("422 validation-failed")
           .isEqualTo(site.as(Api.OPERATOR).get(Api.ADMIN_ORDERS + query).send().summary());
     }
-    assertThat(site.acme().get(Api.ORDERS + "?status.x=1").send().header(IGNORED))
-        .contains("status.x");
+    for (String query : List.of("?email=", "?email", "?metadata.name=+", "?status.x=1")) {
+      assertThat(site.acme().get(Api.ORDERS + query).send().summary())
+          .as(query)
+          .isEqualTo("400 invalid-parameter")
+          .isEqualTo(site.as(Api.OPERATOR).get(Api.ADMIN_ORDERS + query).send().summary());
+    }
   }
 
   @Test

@@ -184,7 +184,7 @@ class HistoryIT {
     List<JsonObject> all = history(order);
     for (int limit = 1; limit <= 5; limit++) {
       List<JsonObject> paged = new ArrayList<>();
-      String next = path(order) + "?limit=" + limit + "&after=";
+      String next = path(order) + "?limit=" + limit;
       while (next != null) {
         Answer page = site.acme().get(next).send();
         assertThat(items(page)).hasSizeLessThanOrEqualTo(limit).isNotEmpty();

@@ -175,7 +175,6 @@ class OrdersIT {
     Api client = newTenant();
     Stream.generate(client::newOrder).limit(2).toList();
     assertThat(client.get(Api.ORDERS + "?limit=2").send().header("Link")).isEmpty();
-    assertThat(client.get(Api.ORDERS + "?limit=&status=&after=").send().status()).isEqualTo(200);
   }
 
   private static List<String> walk(Api client, String start, List<Integer> sizes) {

@@ -259,7 +259,7 @@ abstract class ReconciliationReportContract {
         "?from=2026-03-02&to=2026-03-01 | 'from' must not be after 'to'",
         "?from=2025-03-01&to=2026-03-02 | 'from' must be at most 365 days before 'to'.",
         "/2026-3-1 | 'day' must be a day such as 2030-12-31.",
-        "/9999-12-31 | 'day' must be a day such as 2030-12-31.",
+        "/9999-12-31 | 'day' must be from 1970-01-01 to 9999-12-30.",
         "/2026-03-01?after=x | 'after' must come from the Link header of this list."
       })
   void anInvalidDayRangeOrCursorIsRejected(String query, String detail) {

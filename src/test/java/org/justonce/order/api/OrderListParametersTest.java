@@ -15,7 +15,6 @@ import org.justonce.application.TenantScope;
 import org.justonce.application.paging.TimeRange;
 import org.justonce.order.OrderStatus;
 import org.justonce.order.query.OrderFilter;
-import org.justonce.order.query.OrderFilters;
 import org.justonce.platform.FieldError;
 import org.justonce.platform.ProblemException;
 
@@ -47,9 +46,10 @@ class OrderListParametersTest {
   }
 
   @Test
-  void emptyParametersOtherThanTheCustomerCountAsAbsent() {
-    assertThat(read("status=&reference=&overdue=&owed=&from=&to=&other=1"))
-        .isEqualTo(OrderFilters.ofCustomer(TenantScope.ALL, Map.of()));
+  void falseIsAFilterAndAnAbsentBooleanIsNone() {
+    assertThat(read("overdue=false").isOverdue()).isFalse();
+    assertThat(read("overdue=false").isOwed()).isNull();
+    assertThat(read("owed=false").isOwed()).isFalse();
   }
 
   @Test
@@ -75,6 +75,7 @@ class OrderListParametersTest {
   @CsvSource({
     "from=2026-01-02&to=2026-01-02, 2026-01-01T23:59:59.999999Z, 2026-01-03T00:00:00Z",
     "from=2026-01-02T10:00:00+01:00&to=2026-01-02T10:00:00Z, 2026-01-02T08:59:59.999999Z, 2026-01-02T10:00:00.000001Z",
+    "from=2026-01-02T10:00:00Z&to=2026-01-02T10:00:00Z, 2026-01-02T09:59:59.999999Z, 2026-01-02T10:00:00.000001Z",
     "to=9999-12-31T23:59:59.999999Z, 2026-01-01T12:00:00Z,",
     "from=2025-01-01&to=2026-01-05, 2026-01-01T12:00:00Z, 2026-01-06T00:00:00Z"
   })
@@ -91,6 +92,9 @@ class OrderListParametersTest {
     "status=paid, status",
     "'reference=a\tb', reference",
     "from=yesterday, from",
+    "from=2026-01-02&to=2026-01-01, from",
+    "from=2026-01-02T00:00:00Z&to=2026-01-01, from",
+    "from=2026-01-01T10:00:00.000001Z&to=2026-01-01T10:00:00Z, from",
     "from=1767268800, from",
     "to=2026-01-01T10:00, to",
     "to=-0001-01-01T00:00:00Z, to"
@@ -106,13 +110,7 @@ class OrderListParametersTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "email=, required",
-    "'metadata.name= ', required",
-    "email=ann shop@example.com, form",
-    "email=a@b.c&email=d@b.c, duplicate",
-    "email=a@b.c&metadata.email=d@b.c, duplicate"
-  })
+  @CsvSource({"email=ann shop@example.com, form", "email=a@b.c&metadata.email=d@b.c, duplicate"})
   void aDoubtfulCustomerIsRejectedRatherThanIgnored(String query, String code) {
     assertThatThrownBy(() -> read(query))
         .isInstanceOfSatisfying(

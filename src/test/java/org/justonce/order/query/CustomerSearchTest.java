@@ -154,8 +154,8 @@ class CustomerSearchTest {
             null,
             createdAt(oldestFirst.get(1)),
             createdAt(oldestFirst.get(5)),
-            false,
-            false,
+            null,
+            null,
             ann);
 
     assertThat(list(ann)).hasSize(6).isEqualTo(list(Map.of()));

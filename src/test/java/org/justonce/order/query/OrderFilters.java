@@ -12,10 +12,18 @@ public final class OrderFilters {
   /** A null status matches any order. */
   public static OrderFilter ofTenant(String tenant, OrderStatus status, boolean onlyOverdue) {
     return new OrderFilter(
-        TenantScope.of(tenant), status, null, null, null, null, onlyOverdue, false, Map.of());
+        TenantScope.of(tenant),
+        status,
+        null,
+        null,
+        null,
+        null,
+        onlyOverdue ? true : null,
+        null,
+        Map.of());
   }
 
   public static OrderFilter ofCustomer(TenantScope tenant, Map<String, String> customer) {
-    return new OrderFilter(tenant, null, null, null, null, null, false, false, customer);
+    return new OrderFilter(tenant, null, null, null, null, null, null, null, customer);
   }
 }

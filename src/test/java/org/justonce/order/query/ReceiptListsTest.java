@@ -31,10 +31,10 @@ class ReceiptListsTest extends ReceiptFixture {
   private static final TenantScope GLOBEX = TenantScope.of("globex");
   private static final TenantScope STRANGER = TenantScope.of("initech");
 
-  private List<String> ordersWith(String providerRef, boolean onlyOwed) {
+  private List<String> ordersWith(String providerRef, Boolean isOwed) {
     OrderFilter filter =
         new OrderFilter(
-            TenantScope.ALL, null, null, providerRef, null, null, false, onlyOwed, Map.of());
+            TenantScope.ALL, null, null, providerRef, null, null, null, isOwed, Map.of());
     return services.queries.list(filter, null, 9).stream().map(OrderView::id).toList();
   }
 
@@ -50,7 +50,7 @@ class ReceiptListsTest extends ReceiptFixture {
   void theReferenceOfASplitTransferFindsAllOfItsOrders() {
     splitTransferOf(150);
 
-    assertThat(ordersWith("tx", false)).containsExactlyInAnyOrder(acmeOrder, globexOrder);
+    assertThat(ordersWith("tx", null)).containsExactlyInAnyOrder(acmeOrder, globexOrder);
   }
 
   @Test
@@ -60,6 +60,7 @@ class ReceiptListsTest extends ReceiptFixture {
     deliver("dispute-lost", acmeOrder, 60);
 
     assertThat(ordersWith(null, true)).containsExactly(acmeOrder);
+    assertThat(ordersWith("tx", false)).containsExactly(globexOrder);
     assertThat(asOperator(() -> orders.withAmountDue(60, "EUR", 9)))
         .map(OrderList.Row::badges)
         .containsExactly(List.of("OWED"));
@@ -124,7 +125,7 @@ class ReceiptListsTest extends ReceiptFixture {
     assertThat(movements(TenantScope.ALL, "payment"))
         .map(payment -> payment.provider() + " " + payment.providerRef())
         .containsExactly("plain tx");
-    assertThat(ordersWith("tx", false)).containsExactly(acmeOrder);
+    assertThat(ordersWith("tx", null)).containsExactly(acmeOrder);
     assertSumsAgree();
   }
 
