@@ -41,7 +41,7 @@ public record UpgradeJobs(JournalCatchUp catchUp, JournalPosting posting, Journa
       List<String> ids = catchUp.find(table, null, BATCH_SIZE);
       while (!ids.isEmpty()) {
         if (table == JournalMarks.PAYMENT) {
-          List<String> otherIds = catchUp.recordPlainPayments(ids);
+          List<String> otherIds = recordPlainPayments(ids);
           run.hasSucceeded |= otherIds.size() < ids.size();
           run.forEach(otherIds, catchUp::recordPayment);
         } else {
@@ -62,6 +62,16 @@ public record UpgradeJobs(JournalCatchUp catchUp, JournalPosting posting, Journa
       throw run.failure;
     }
     journalJobs.markCaughtUp();
+  }
+
+  /** Returns the payments that are left to be recorded one by one; all, if one fails the batch. */
+  private List<String> recordPlainPayments(List<String> ids) {
+    try {
+      return catchUp.recordPlainPayments(ids);
+    } catch (RuntimeException e) {
+      LOG.warn("The journal cannot record a batch of payments, and tries each alone", e);
+      return ids;
+    }
   }
 
   private static final class Run {

@@ -241,6 +241,22 @@ class JournalPostingTest extends JournalFixture {
   }
 
   @Test
+  void aPlainPaymentThatCannotBeRecordedDelaysOnlyItself() {
+    transfer("broken", invoice(70), 70);
+    transfer("tx", invoice(100), 100);
+    shop.upgradeFromReleaseWithoutJournal();
+    shop.clock.database.execute(
+        "UPDATE payment SET claim = 'UNKNOWN' WHERE provider_ref = 'broken'");
+
+    assertThatThrownBy(shop.services.upgradeJobs::completeJournal)
+        .hasStackTraceContaining("UNKNOWN");
+    assertThatThrownBy(shop.services.upgradeJobs::completeJournal)
+        .hasStackTraceContaining("UNKNOWN");
+
+    assertThat(journal(0)).containsExactly("PAYMENT 100 tx order");
+  }
+
+  @Test
   void aRestoreNamesTheDaysThatWereNotFinalAndRejectsALostCursor() {
     transfer("kept", invoice(100), 100);
     nextDay();
