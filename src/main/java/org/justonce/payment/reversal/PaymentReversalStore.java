@@ -156,10 +156,10 @@ public record PaymentReversalStore(@LayersUnit EntityManager entityManager, Data
     String sql =
         """
         UPDATE %1$s SET provider = ?, payment_id = NULL%2$s WHERE provider = ? AND provider_ref = ?
-          AND back_ref NOT IN (SELECT back_ref FROM %1$s WHERE provider = ? AND provider_ref = ?)""";
+          AND %3$s NOT IN (SELECT %3$s FROM %1$s WHERE provider = ? AND provider_ref = ?)""";
     Object[] values = {to, from, paymentRef, to, paymentRef};
-    database.execute(sql.formatted("money_back", ", linked_as = NULL"), values);
-    database.execute(sql.formatted("pending_refund", ""), values);
+    database.execute(sql.formatted("money_back", ", linked_as = NULL", "kind || back_ref"), values);
+    database.execute(sql.formatted("pending_refund", "", "back_ref"), values);
     return ids;
   }
 
