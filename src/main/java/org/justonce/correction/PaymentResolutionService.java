@@ -68,7 +68,7 @@ public record PaymentResolutionService(
    *
    * @param found the reference and amount that the operator supplies; null for a readable payment
    * @param rule any rule but {@code MUST_FIT} also accepts money that is partly refunded or
-   *     disputed
+   *     disputed, and counts only what is left of it
    */
   public Plan<ResolutionResult> planApplying(
       String paymentId, String orderId, FoundData found, AmountRule rule, Decision decision) {
@@ -124,25 +124,18 @@ public record PaymentResolutionService(
    * is 2 if the provider has named this order, and otherwise 100.
    */
   Plan<ResolutionResult> planAllocation(
-      LockedReceipt locked,
-      Payment payment,
-      Order order,
-      AmountRule requestedRule,
-      Decision decision) {
+      LockedReceipt locked, Payment payment, Order order, AmountRule rule, Decision decision) {
     Receipt receipt = locked.current();
     ReceiptPart part = receipt.part(payment.id()).orElseThrow();
     long missingMinor = receipt.missingMinor(part);
-    if (missingMinor > 0 && requestedRule == AmountRule.MUST_FIT) {
+    if (missingMinor > 0 && rule == AmountRule.MUST_FIT) {
       return rejected(PaymentProblem.reversed(part.amountMinor(), part.currency(), missingMinor));
     }
     PaymentFact fact = payment.factFor(order.id()).at(receipt.provider());
     Arrival arrival = Arrival.byOperator(decision.operator());
-    // A payment of 100, of which 30 are refunded, pays an order of 100 without a write-off.
-    AmountRule rule =
-        missingMinor > 0 && allocations.check(order, fact, AmountRule.MUST_FIT).isEmpty()
-            ? AmountRule.MUST_FIT
-            : requestedRule;
-    Optional<Refusal> rejection = allocations.check(order, fact, rule);
+    long returnedMinor = receipt.returnedMinor(part.id());
+    Optional<Refusal> rejection =
+        allocations.check(order, fact.withAmount(part.amountMinor() - returnedMinor), rule);
     if (rejection.isPresent()) {
       return Plan.rejected(
           rejection.get(),
@@ -151,10 +144,9 @@ public record PaymentResolutionService(
             return new ResolutionResult.Refused(refusal);
           });
     }
-    OrderEffect effect = order.effectOf(part.amountMinor(), rule);
-    // In both cases, the operator settles all that is due with less money than that.
-    boolean acceptsLess = requestedRule == AmountRule.ACCEPT_DIFFERENCE || missingMinor > 0;
-    long settledMinor = acceptsLess ? effect.outstandingMinor() : part.amountMinor();
+    OrderEffect effect = order.effectOf(part.amountMinor(), returnedMinor, rule);
+    long settledMinor =
+        rule == AmountRule.ACCEPT_DIFFERENCE ? effect.outstandingMinor() : effect.netMinor();
     long atRiskMinor =
         hasProviderNamed(order, payment)
             ? Math.abs(settledMinor - receipt.refundableMinor(part))
@@ -162,7 +154,7 @@ public record PaymentResolutionService(
     return Plan.of(
         order.riskOf(effect, part.amountMinor(), atRiskMinor),
         () -> {
-          allocations.allocate(locked, payment, order, rule, decision, arrival);
+          allocations.allocate(locked, payment, returnedMinor, order, rule, decision, arrival);
           bookkeeper.book(locked, arrival);
           return resolved(payment);
         });
@@ -220,14 +212,15 @@ public record PaymentResolutionService(
     if (payment.isResolvedBy(action)) {
       return repeated(payment);
     }
-    Optional<Refusal> rejection = check(receipt, payment, action);
+    Optional<Refusal> rejection =
+        check(receipt, payment, action)
+            .or(
+                () ->
+                    action == ResolutionAction.DISMISS
+                        ? receipt.refusalToDismiss(payment)
+                        : Optional.empty());
     if (rejection.isPresent()) {
       return rejected(rejection.get());
-    }
-    if (action == ResolutionAction.DISMISS && receipt.current().isOnlyPartAndRefunded(paymentId)) {
-      return rejected(
-          PaymentProblem.conflict(
-              "The payment has a refund, which would no longer count. Merge it with the right payment, or record it again with the right amount."));
     }
     Optional<Order> order = orders.lock(payment.intendedOrderId());
     return Plan.of(

@@ -21,7 +21,6 @@ import org.justonce.order.ReceiptLocks;
 import org.justonce.order.plan.MoneyAtRisk;
 import org.justonce.order.plan.OrderEffect;
 import org.justonce.order.plan.Plan;
-import org.justonce.payment.AmountRule;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Decision;
 import org.justonce.payment.Payment;
@@ -32,7 +31,6 @@ import org.justonce.payment.PaymentView;
 import org.justonce.payment.ResolutionAction;
 import org.justonce.payment.receipt.LockedReceipt;
 import org.justonce.payment.receipt.Receipt;
-import org.justonce.payment.receipt.ReversalAssignment;
 import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.StoredInstant;
 
@@ -76,51 +74,84 @@ public record PaymentSplitService(
       return PaymentResolutionService.repeated(payment);
     }
     Receipt receipt = locked.current();
-    Stream<Refusal> ofShares =
-        shares.stream().flatMap(share -> checkShare(share, receipt, payment).stream());
     return payment
         .refusalTo(ResolutionAction.SPLIT)
         .or(() -> checkOwner(payment))
         .or(() -> receipt.refusalToUse(paymentId))
-        .or(() -> checkSum(receipt, payment, shares))
+        .or(() -> checkSum(payment, shares))
+        .map(PaymentResolutionService::rejected)
+        .orElseGet(() -> planShares(locked, payment, shares, decision));
+  }
+
+  private Plan<ResolutionResult> planShares(
+      LockedReceipt locked, Payment payment, List<PaymentShare> shares, Decision decision) {
+    Receipt receipt = locked.current();
+    SplitReversals reversals =
+        new SplitReversals(receipt, receipt.part(payment.id()).orElseThrow(), shares);
+    Stream<Refusal> ofShares =
+        shares.stream()
+            .flatMap(
+                share ->
+                    checkShare(share, reversals.returnedMinor(share), receipt, payment).stream());
+    return reversals
+        .rejection()
         .or(ofShares::findFirst)
         .map(PaymentResolutionService::rejected)
         .orElseGet(
-            () -> Plan.of(riskOf(payment, shares), () -> split(locked, payment, shares, decision)));
+            () ->
+                Plan.of(
+                    riskOf(payment, reversals), () -> split(locked, payment, reversals, decision)));
   }
 
-  private MoneyAtRisk riskOf(Payment payment, List<PaymentShare> shares) {
+  private MoneyAtRisk riskOf(Payment payment, SplitReversals reversals) {
     List<OrderEffect> effects =
-        shares.stream()
-            .map(share -> orderOf(share).effectOf(share.amountMinor(), share.rule()))
+        reversals.shares().stream()
+            .map(
+                share ->
+                    orderOf(share)
+                        .effectOf(
+                            share.amountMinor(), reversals.returnedMinor(share), share.rule()))
             .toList();
+    // The payment's amount includes what has gone back, so writing that off adds nothing.
     long atRiskMinor =
         effects.stream()
-            .mapToLong(OrderEffect::writeOffMinor)
+            .mapToLong(effect -> Math.max(0, effect.writeOffMinor() - effect.returnedMinor()))
             .reduce(payment.amountMinor(), Math::addExact);
     return MoneyAtRisk.onOrders(effects, payment.amountMinor(), atRiskMinor, payment.currency())
         .withoutOrder();
   }
 
   private ResolutionResult split(
-      LockedReceipt receipt, Payment original, List<PaymentShare> shares, Decision decision) {
+      LockedReceipt receipt, Payment original, SplitReversals reversals, Decision decision) {
     original.end(ResolutionAction.SPLIT, decision, StoredInstant.now());
-    long remainderMinor = original.amountMinor();
-    Arrival arrival = Arrival.byOperator(decision.operator());
+    Map<String, String> rowIds = new HashMap<>();
+    for (PaymentShare share : reversals.shares()) {
+      Payment row = receipt.addShare(original, share.orderId(), share.amountMinor(), Payment.SHARE);
+      rowIds.put(share.orderId(), row.id());
+    }
+    if (reversals.remainderMinor() > 0) {
+      Payment row =
+          receipt.addShare(
+              original, original.intendedOrderId(), reversals.remainderMinor(), Payment.REMAINDER);
+      rowIds.put(SplitReversals.REMAINDER, row.id());
+    }
 
-    for (PaymentShare share : shares) {
-      Payment part =
-          receipt.addShare(original, share.orderId(), share.amountMinor(), Payment.SHARE);
-      allocations.allocate(receipt, part, orderOf(share), share.rule(), decision, arrival);
-      remainderMinor -= share.amountMinor();
+    Receipt assigned = reversals.assign(rowIds::get);
+    receipt.takeSharesFrom(assigned);
+    Arrival arrival = Arrival.byOperator(decision.operator());
+    for (PaymentShare share : reversals.shares()) {
+      Payment row = receipt.payment(rowIds.get(share.orderId()));
+      allocations.allocate(
+          receipt,
+          row,
+          assigned.returnedMinor(row.id()),
+          orderOf(share),
+          share.rule(),
+          decision,
+          arrival);
+      receipt.takeSharesFrom(assigned); // Paying an order with a hold reloads the reversals.
     }
-    if (remainderMinor > 0) {
-      receipt.addShare(original, original.intendedOrderId(), remainderMinor, Payment.REMAINDER);
-    }
-    bookkeeper.book(
-        receipt,
-        ReversalAssignment.assignAfterSplit(receipt.lastBooked(), receipt.current()),
-        Arrival.byOperator(decision));
+    bookkeeper.book(receipt, receipt.current(), Arrival.byOperator(decision));
     return new ResolutionResult.Resolved(PaymentView.of(original), false);
   }
 
@@ -148,9 +179,7 @@ public record PaymentSplitService(
         : Optional.of(PaymentProblem.conflict(detail));
   }
 
-  /** The shares may include money that has gone back only if one of them is a part payment. */
-  private static Optional<Refusal> checkSum(
-      Receipt receipt, Payment payment, List<PaymentShare> shares) {
+  private static Optional<Refusal> checkSum(Payment payment, List<PaymentShare> shares) {
     BigInteger sum =
         shares.stream()
             .map(share -> BigInteger.valueOf(share.amountMinor()))
@@ -162,23 +191,20 @@ public record PaymentSplitService(
               "The shares exceed the payment's %s."
                   .formatted(AmountFormat.of(payment.amountMinor(), payment.currency()))));
     }
-    long leftMinor = receipt.refundableMinor(receipt.part(payment.id()).orElseThrow());
-    return sum.longValue() > leftMinor
-            && shares.stream().noneMatch(share -> share.rule() == AmountRule.PART_PAYMENT)
-        ? Optional.of(
-            PaymentProblem.conflict(
-                "Some of the payment is refunded or disputed, and %s are left."
-                    .formatted(AmountFormat.of(leftMinor, payment.currency()))))
-        : Optional.empty();
+    return Optional.empty();
   }
 
-  private Optional<Refusal> checkShare(PaymentShare share, Receipt receipt, Payment payment) {
+  private Optional<Refusal> checkShare(
+      PaymentShare share, long returnedMinor, Receipt receipt, Payment payment) {
     Order order = orders.find(TenantScope.ALL, share.orderId()).orElse(null);
     if (order == null) {
       return Optional.of(OrderProblem.notFound(share.orderId()));
     }
     PaymentFact fact =
-        payment.factFor(order.id()).at(receipt.provider()).withAmount(share.amountMinor());
+        payment
+            .factFor(order.id())
+            .at(receipt.provider())
+            .withAmount(share.amountMinor() - returnedMinor);
     String name = Objects.requireNonNullElse(order.reference(), order.id());
     return allocations
         .check(order, fact, share.rule())

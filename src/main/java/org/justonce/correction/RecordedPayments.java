@@ -40,8 +40,8 @@ public record RecordedPayments(
 
   /**
    * Plans the record. Provider and reference identify the payment, so a repeat changes nothing. An
-   * unconfirmed payment gets the new amount if it was dismissed, or cannot be because it has a
-   * refund.
+   * unconfirmed payment gets the new amount if it or all its shares were dismissed, or if it cannot
+   * be because it has a refund.
    *
    * <p>Rejected: 409 {@code payment-reference-used}; 422 {@code provider-not-allowed}.
    *
@@ -76,17 +76,17 @@ public record RecordedPayments(
                 .map(Order::tenant)
                 .or(() -> Optional.ofNullable(payment.tenant()))
                 .equals(Optional.of(operatorsTenant));
-    if (isVisible && payment.hasAmountOf(fact) && !payment.isDismissedAsUnconfirmed()) {
+    // Release 1.3.0 has confirmed a split record although all its shares were dismissed.
+    boolean isGone = receipt.parts().isEmpty() && payment.confirmation() != null;
+    if (isVisible && payment.hasAmountOf(fact) && !isGone && !payment.isDismissedAsUnconfirmed()) {
       return PaymentResolutionService.repeated(payment);
     }
     boolean isCorrectable =
-        payment.isUnconfirmed()
-            && payment.orderId() == null
-            && (receipt.parts().isEmpty() || receipt.isOnlyPartAndRefunded(payment.id()));
-    if (!isVisible
-        || !isCorrectable
-        || payment.isSplit()
-        || !fact.currency().equals(payment.currency())) {
+        isGone
+            || (payment.isUnconfirmed()
+                && payment.orderId() == null
+                && receipt.isOnlyPartAndRefunded(payment.id()));
+    if (!isVisible || !isCorrectable || !fact.currency().equals(payment.currency())) {
       return PaymentResolutionService.rejected(PaymentProblem.referenceUsed());
     }
     // Lowering the amount takes money from the books, as dismissing the payment would.
@@ -95,8 +95,7 @@ public record RecordedPayments(
         MoneyAtRisk.onOrders(List.of(), fact.amountMinor(), minor, fact.currency())
             .withTenant(tenant),
         () -> {
-          payment.clearResolution();
-          payment.correctAmount(fact.amountMinor());
+          payment.recordAgain(fact.amountMinor());
           return book(known.get(), arrival);
         });
   }

@@ -18,6 +18,7 @@ import org.justonce.payment.ProviderTenants;
 import org.justonce.payment.hold.PaymentAuthorization;
 import org.justonce.payment.receipt.LockedReceipt;
 import org.justonce.payment.receipt.Receipt;
+import org.justonce.payment.receipt.ReversalAssignment;
 import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.SqlChange;
 import org.justonce.platform.StoredInstant;
@@ -46,23 +47,44 @@ public record Allocations(
         .or(() -> order.refusalToAllocate(fact, rule));
   }
 
-  /** Applies an unapplied payment that has passed {@link #check}. */
+  /**
+   * Applies an unapplied payment, whose amount less {@code returnedMinor} has passed {@link
+   * #check}.
+   *
+   * @param returnedMinor what is refunded or disputed of a payment that an operator applies; it
+   *     stays due, or is written off. It is 0 for a report that the payment has paid the order,
+   *     because a refund that has overtaken such a report was made afterwards.
+   */
   public void allocate(
       LockedReceipt receipt,
       Payment payment,
+      long returnedMinor,
       Order order,
       AmountRule rule,
       Decision decision,
       Arrival arrival) {
     Instant now = StoredInstant.now();
     PaymentFact fact = payment.factFor(order.id());
+    Instant dueAgainUntil =
+        returnedMinor == 0 ? null : receipt.current().lastReversedAt(payment.id()).orElseThrow();
+    Payment applied = payment;
     if (payments.hasReference(order.id(), payment.providerRef())) {
       // Two providers can use the same reference, but an order has each reference once.
-      payment.dismissFor(receipt.addRenamedCopy(payment, order.id(), now), decision, now);
+      applied = receipt.addRenamedCopy(payment, order.id(), now);
+      payment.dismissFor(applied, decision, now);
     } else {
       payment.applyTo(order.id(), decision, now);
     }
-    orders.write(credit(order, fact, rule, Arrival.byOperator(decision), now, receipt.current()));
+    applied.setDueAgainUntil(dueAgainUntil);
+    order.addReturned(returnedMinor);
+    orders.write(
+        credit(
+            order,
+            fact.withAmount(fact.amountMinor() - returnedMinor),
+            rule,
+            arrival.door() == Door.OPERATOR ? Arrival.byOperator(decision) : arrival,
+            now,
+            ReversalAssignment.assignAfterChange(receipt.lastBooked(), receipt.current())));
     history.attempted(order.id(), fact, arrival, AttemptOutcome.APPLIED, null, now);
     if (arrival.door() == Door.OPERATOR) {
       history.resolved(order, payment, decision, now);

@@ -200,10 +200,11 @@ public record AuthorizationService(
         allocations.allocate(
             receipt,
             payment,
+            0,
             order,
             AmountRule.ACCEPT_DIFFERENCE,
             decision,
-            Arrival.byOperator(decision.operator()));
+            new Arrival(payment.door(), null, null));
       }
       bookkeeper.book(receipt, Arrival.byNobody());
     }

@@ -122,7 +122,7 @@ public class EarlyPayments {
     if (rejection.isEmpty()) {
       payment.clearResolution();
       Decision decision = Decision.byProvider(payment.provider(), "Its order was placed again.");
-      allocations.allocate(receipt, payment, order, AmountRule.MUST_FIT, decision, arrival);
+      allocations.allocate(receipt, payment, 0, order, AmountRule.MUST_FIT, decision, arrival);
     } else if (payment.isFor(order.id())) {
       payment.reject(rejection.get().problem());
     }

@@ -323,17 +323,23 @@ public class Order {
     setAmounts(amounts().plus(paymentMinor, writeOffMinor));
   }
 
+  /** Adds the part of a payment that has gone back already, and so pays nothing. */
+  void addReturned(long minor) {
+    setAmounts(amounts().plusReturned(minor));
+  }
+
   /** Describes a planned call of {@link #add}. */
   public OrderEffect effectOf(long paymentMinor, long writeOffMinor) {
     OrderBalance before = amounts();
     long reversedMinor = before.refundedMinor() + before.disputedMinor();
     return new OrderEffect(
-        id, tenant, before.outstandingMinor(), reversedMinor, paymentMinor, writeOffMinor);
+        id, tenant, before.outstandingMinor(), reversedMinor, paymentMinor, 0, writeOffMinor);
   }
 
-  /** Describes a planned call of {@link #markPaid}. */
-  public OrderEffect effectOf(long paymentMinor, AmountRule rule) {
-    return effectOf(paymentMinor, amounts().writeOffFor(paymentMinor, rule));
+  /** Describes the planned application of a payment, of which some may have gone back already. */
+  public OrderEffect effectOf(long paymentMinor, long returnedMinor, AmountRule rule) {
+    long writeOffMinor = amounts().writeOffFor(paymentMinor - returnedMinor, rule);
+    return effectOf(paymentMinor, writeOffMinor).withReturned(returnedMinor);
   }
 
   /** What counts towards the approval threshold in a decision about only this order. */

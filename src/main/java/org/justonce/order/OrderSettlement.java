@@ -69,7 +69,15 @@ record OrderSettlement(
    * @param payment the row that has the attempt's provider and reference; null for none
    * @param receipt that row's receipt, if the case has needed its lock; otherwise null
    */
-  private record Verdict(PaymentCase paymentCase, Payment payment, LockedReceipt receipt) {}
+  private record Verdict(PaymentCase paymentCase, Payment payment, LockedReceipt receipt) {
+
+    /** What has gone back of a payment that an operator takes over. It pays nothing. */
+    long returnedMinor(Attempt attempt) {
+      return receipt != null && attempt.arrival().door() == Door.OPERATOR
+          ? receipt.current().returnedMinor(payment.id())
+          : 0;
+    }
+  }
 
   @Inject
   OrderSettlement {}
@@ -101,6 +109,10 @@ record OrderSettlement(
     return switch (verdict.paymentCase()) {
       case NEW_AND_FITTING -> apply(attempt, verdict);
       case UNAPPLIED_AND_FITTING -> takeOver(attempt, verdict);
+      case UNAPPLIED_AND_REVERSED ->
+          new Refused(
+              PaymentProblem.reversed(
+                  fact.amountMinor(), fact.currency(), verdict.returnedMinor(attempt)));
       case REPEATED -> alreadyPaid(order, verdict, null);
       case PAID_BY_ANOTHER_REFERENCE -> new Refused(order.stateConflict());
       case REFERENCE_USED_ELSEWHERE -> new Refused(PaymentProblem.referenceUsed());
@@ -160,10 +172,27 @@ record OrderSettlement(
     return found
         .filter(any -> caseIfNew == PaymentCase.NEW_AND_FITTING)
         .flatMap(row -> unapplied.lockForTakeOver(row, order, fact, attempt.arrival().door()))
-        .map(receipt -> new Verdict(PaymentCase.UNAPPLIED_AND_FITTING, found.get(), receipt))
+        .map(receipt -> verdictOfTakeOver(attempt, found.get(), receipt))
         .or(
             () ->
                 found.map(row -> new Verdict(PaymentCase.ofRecorded(order, fact, row), row, null)));
+  }
+
+  private static Verdict verdictOfTakeOver(Attempt attempt, Payment row, LockedReceipt receipt) {
+    Verdict fitting = new Verdict(PaymentCase.UNAPPLIED_AND_FITTING, row, receipt);
+    long returnedMinor = fitting.returnedMinor(attempt);
+    if (returnedMinor == 0) {
+      return fitting;
+    }
+    if (attempt.rule() == AmountRule.MUST_FIT) {
+      return new Verdict(PaymentCase.UNAPPLIED_AND_REVERSED, row, receipt);
+    }
+    PaymentFact left = attempt.fact().withAmount(row.amountMinor() - returnedMinor);
+    PaymentCase caseOfLeft =
+        PaymentCase.ofNew(attempt.order(), left, attempt.rule(), Door.OPERATOR);
+    return caseOfLeft == PaymentCase.NEW_AND_FITTING
+        ? fitting
+        : new Verdict(caseOfLeft, row, receipt);
   }
 
   /**
@@ -205,11 +234,12 @@ record OrderSettlement(
     Order order = attempt.order();
     Arrival arrival = attempt.arrival();
     Payment payment = receipt.payment(verdict.payment().id());
+    long returnedMinor = verdict.returnedMinor(attempt);
     payment.clearResolution();
     payment.correctAmount(attempt.fact().amountMinor());
     String reporter = Objects.requireNonNullElse(arrival.actor(), order.tenant());
     Decision decision = new Decision(reporter, "It was reported as the payment of this order.");
-    allocations.allocate(receipt, payment, order, attempt.rule(), decision, arrival);
+    allocations.allocate(receipt, payment, returnedMinor, order, attempt.rule(), decision, arrival);
     bookkeeper.book(receipt, arrival);
     return new PaymentResult.Applied(Optional.of(orders.viewPaidBy(order, payment)));
   }
@@ -251,8 +281,8 @@ record OrderSettlement(
     Verdict verdict = lookUp(attempt, caseIfNew).orElse(new Verdict(caseIfNew, null, null));
     if (verdict.paymentCase() == PaymentCase.NEW_AND_FITTING
         || verdict.paymentCase() == PaymentCase.UNAPPLIED_AND_FITTING) {
-      OrderEffect effect = order.effectOf(fact.amountMinor(), rule);
-      long atRiskMinor = fact.amountMinor() + effect.writeOffMinor();
+      OrderEffect effect = order.effectOf(fact.amountMinor(), verdict.returnedMinor(attempt), rule);
+      long atRiskMinor = Math.max(fact.amountMinor(), effect.netMinor() + effect.writeOffMinor());
       return Plan.of(order.riskOf(effect, fact.amountMinor(), atRiskMinor), execution);
     }
     // The execution notes the attempt in the order's history.

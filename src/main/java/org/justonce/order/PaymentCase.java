@@ -11,6 +11,11 @@ enum PaymentCase {
   NEW_AND_FITTING,
   /** The payment is recorded but pays no order, and this order takes it over. */
   UNAPPLIED_AND_FITTING,
+  /**
+   * An operator enters an unapplied payment of which some is refunded or disputed, and has not said
+   * what becomes of that amount.
+   */
+  UNAPPLIED_AND_REVERSED,
   /** The payment is applied to this order already. */
   REPEATED,
   /** A payment with this reference is applied to this order, but has another amount or currency. */

@@ -17,7 +17,7 @@ public record Receivable(
   /** Whether the order awaits payment, is owed money, or has written off at least this amount. */
   public boolean isOpenFor(long paymentMinor) {
     return (status == OrderStatus.PAID || isUncollectable())
-        ? balance.outstandingMinor() > 0 || paymentMinor <= balance.collectibleMinor()
+        ? balance.outstandingMinor() > 0 || Math.max(1, paymentMinor) <= balance.collectibleMinor()
         : status == OrderStatus.INVENTORY_RESERVED;
   }
 

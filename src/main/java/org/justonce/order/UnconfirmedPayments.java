@@ -1,13 +1,13 @@
 package org.justonce.order;
 
 import jakarta.inject.Inject;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Decision;
 import org.justonce.payment.Door;
 import org.justonce.payment.Payment;
-import org.justonce.payment.PaymentConfirmation;
 import org.justonce.payment.PaymentFact;
 import org.justonce.payment.PaymentStore;
 import org.justonce.payment.receipt.LockedReceipt;
@@ -48,17 +48,14 @@ public record UnconfirmedPayments(
       LockedReceipt receipt, String paymentId, PaymentFact report, Arrival arrival) {
     Payment existing = receipt.payment(paymentId);
     if (isConfirmedBy(existing, report)) {
-      // If the payment was split, its shares are confirmed with it.
-      receipt.rows().stream()
-          .filter(Payment::lacksProviderReport)
-          .forEach(row -> receipt.payment(row.id()).setConfirmation(PaymentConfirmation.CONFIRMED));
+      receipt.confirm(paymentId);
       bookkeeper.orders().journal().correctValueDate(paymentId, arrival);
     }
     return receipts.isRecorded(existing, report);
   }
 
-  private static boolean isConfirmedBy(Payment payment, PaymentFact report) {
-    return payment.lacksProviderReport() && payment.isRepeatedBy(report);
+  private boolean isConfirmedBy(Payment payment, PaymentFact report) {
+    return payment.lacksProviderReport() && receipts.isBookedAs(payment, report);
   }
 
   /**
@@ -89,12 +86,43 @@ public record UnconfirmedPayments(
             && (correctsUnconfirmed
                 || (namedOrder == null && repeatsMessage(existing, report, arrival)));
     Payment added = receipt.addFurtherReport(toStore, arrival);
+    if (existing.isReplacedAsUnconfirmed()
+        && existing.currency().equals(report.currency())
+        && (namedOrder == null || existing.isRepeatedBy(report.withAmount(existing.amountMinor())))
+        && tryCompleteShares(receipt, existing, added, arrival)) {
+      return Optional.empty();
+    }
     if (!isSameMoney) {
       bookkeeper.book(receipt, arrival);
       return Optional.empty();
     }
     correct(receipt, existing, added, namedOrder, arrival);
     return Optional.of(existing);
+  }
+
+  /**
+   * Confirms the shares that are left of a split record, and leaves the rest of the report
+   * unapplied. For example, 200 are left of 300, and the provider reports 300: then 100 wait.
+   *
+   * @return false if no share is left, or if they exceed the report, so that only an operator can
+   *     say which of them is wrong
+   */
+  private boolean tryCompleteShares(
+      LockedReceipt receipt, Payment record, Payment report, Arrival arrival) {
+    long leftMinor = receipts.unconfirmedMinor(record);
+    if (leftMinor == 0 || leftMinor > report.amountMinor()) {
+      return false;
+    }
+    // A dismissed share's entry has the record's value date too, and so moves with it.
+    List<Payment> recorded = receipt.rows().stream().filter(Payment::isUnconfirmed).toList();
+    receipt.merge(record, report, leftMinor, decisionOf(report));
+    bookkeeper.book(receipt, arrival);
+    recorded.forEach(row -> bookkeeper.orders().journal().correctValueDate(row.id(), arrival));
+    return true;
+  }
+
+  private static Decision decisionOf(Payment report) {
+    return Decision.byProvider(report.provider(), "It is the money that was reported before.");
   }
 
   /**
@@ -124,9 +152,7 @@ public record UnconfirmedPayments(
     long roomMinor = paysNamedOrder ? namedOrder.amounts().collectibleMinor() : 0;
     boolean fits = report.amountMinor() - unconfirmed.amountMinor() <= roomMinor;
     long keptMinor = fits ? report.amountMinor() : unconfirmed.amountMinor();
-    Decision decision =
-        Decision.byProvider(report.provider(), "It is the money that was reported before.");
-    allocations.merge(receipt, unconfirmed, report, keptMinor, decision, arrival);
+    allocations.merge(receipt, unconfirmed, report, keptMinor, decisionOf(report), arrival);
     Receipt assigned =
         ReversalAssignment.assignAfterChange(receipt.lastBooked(), receipt.current());
     // An earlier refund or dispute may have been of that excess, so it is divided anew.

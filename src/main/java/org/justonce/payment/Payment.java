@@ -19,6 +19,7 @@ import java.util.Optional;
 import org.justonce.application.Refusal;
 import org.justonce.application.json.Nfc;
 import org.justonce.payment.receipt.Receipt;
+import org.justonce.payment.receipt.ReceiptPart;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.ProblemType;
 import org.justonce.platform.Sha256;
@@ -150,6 +151,10 @@ public class Payment {
   @Column(name = "resolution_note")
   private String resolutionNote;
 
+  /** See {@link ReceiptPart#dueAgainUntil}. */
+  @Column(name = "due_again_until")
+  private Instant dueAgainUntil;
+
   @ManyToOne(fetch = FetchType.LAZY)
   @JoinColumn(name = "settled_as")
   private Payment settledAs;
@@ -276,6 +281,7 @@ public class Payment {
     copy.reason = row.getString("reason");
     copy.resolvedBy = row.getString("resolved_by");
     copy.resolutionNote = row.getString("resolution_note");
+    copy.dueAgainUntil = StoredInstant.of(row.getTimestamp("due_again_until"));
     if (row.getString("settled_as") != null) {
       copy.settledAs = new Payment();
       copy.settledAs.id = row.getString("settled_as");
@@ -327,6 +333,14 @@ public class Payment {
 
   public boolean isDismissedAsUnconfirmed() {
     return isUnconfirmed() && isResolvedBy(ResolutionAction.DISMISS);
+  }
+
+  /**
+   * Whether it is unconfirmed, and its shares or a copy have taken its place. An operator may have
+   * dismissed those since.
+   */
+  public boolean isReplacedAsUnconfirmed() {
+    return isUnconfirmed() && status == Status.DISMISSED && !isDismissedAsUnconfirmed();
   }
 
   /**
@@ -517,6 +531,14 @@ public class Payment {
     clearResolution();
   }
 
+  /** Makes a record unapplied with a new amount. No other row may hold its money. */
+  public void recordAgain(long newMinor) {
+    clearResolution();
+    amountMinor = newMinor;
+    splitId = isSplit() ? null : splitId;
+    settledAs = null;
+  }
+
   public void clearResolution() {
     status = Status.UNAPPLIED;
     resolvedAt = null;
@@ -596,6 +618,14 @@ public class Payment {
   /** When it settled its order: at once, or by an operator's decision. */
   public Instant appliedAt() {
     return resolvedAt == null ? recordedAt : resolvedAt;
+  }
+
+  public Instant dueAgainUntil() {
+    return dueAgainUntil;
+  }
+
+  public void setDueAgainUntil(Instant lastReversedAt) {
+    dueAgainUntil = lastReversedAt;
   }
 
   public Instant recordedAt() {

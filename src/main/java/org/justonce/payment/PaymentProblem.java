@@ -75,7 +75,7 @@ public enum PaymentProblem implements ProblemType {
   /** Rejects applying a payment of which {@code reversedMinor} is refunded or disputed. */
   public static Refusal reversed(long amountMinor, String currency, long reversedMinor) {
     return conflict(
-        "Of the payment's %s, %s were refunded or are disputed. Accept the difference to apply it anyway."
+        "Of the payment's %s, %s were refunded or are disputed. Apply it as a partial payment, or accept the difference."
             .formatted(
                 AmountFormat.of(amountMinor, currency), AmountFormat.of(reversedMinor, currency)));
   }

@@ -49,7 +49,8 @@ public record PaymentView(
   public static final String SELECT =
       """
       SELECT id, status, provider, provider_ref, shared_ref, split_id, order_id, claimed_order_id, amount_minor,
-        currency, reason, door, recorded_at, resolved_at, resolved_by, resolution_note, settled_as, named_order_id, receipt_id, tenant, claim FROM payment""";
+        currency, reason, door, recorded_at, resolved_at, resolved_by, resolution_note, settled_as, named_order_id, receipt_id, tenant, claim,
+        due_again_until FROM payment""";
 
   /**
    * How an unapplied payment was resolved.

@@ -213,7 +213,7 @@ class ApprovedPlansTest extends MoneyFixture {
     gate.approvals().endIfOutdated(request.id());
     assertThat(gate.store().findWaiting(order))
         .flatExtracting(Approval::effects)
-        .containsExactly(new OrderEffect(order, TestedOrders.TENANT, 1000, 0, 980, 20));
+        .containsExactly(new OrderEffect(order, TestedOrders.TENANT, 1000, 0, 980, 0, 20));
 
     transfer("tx", order, 980);
     if (isEndedByTheJob) {

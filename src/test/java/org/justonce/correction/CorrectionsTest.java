@@ -81,7 +81,7 @@ class CorrectionsTest extends MoneyFixture {
     }
     assertThat(List.of(wrong, right))
         .map(this::books)
-        .containsExactly("PAID owed 300", "PAID paid 100 refunded 20");
+        .containsExactly("PAID owed 300", "OPEN paid 100 due 20 refunded 20");
   }
 
   @Test

@@ -252,7 +252,7 @@ class ReceiptReversalsTest extends MoneyFixture {
 
     tryApply(payment, order, AmountRule.PART_PAYMENT);
 
-    assertThat(books(order)).isEqualTo("PAID paid 100 refunded 20");
+    assertThat(books(order)).isEqualTo("PAID paid 100 refunded 20 owed 20");
     assertThat(shop.services.eventTypes(order))
         .endsWith("order.refunded", "order.paid", "order.refund-failed", "order.refunded");
   }
@@ -329,7 +329,7 @@ class ReceiptReversalsTest extends MoneyFixture {
         List.of(new PaymentShare(order, 100, AmountRule.PART_PAYMENT)),
         DECISION);
 
-    assertThat(books(order)).isEqualTo("PAID paid 100 refunded 40");
+    assertThat(books(order)).isEqualTo("OPEN paid 100 due 40 refunded 40");
     assertThat(receipt().unallocatedMinor()).isEqualTo(50);
   }
 

@@ -36,7 +36,8 @@ public class CandidateOrders {
    *
    * @param isNamed whether the payment names this order, by its id or the shop's reference
    * @param isMentioned whether the order's reference appears in the payment's texts
-   * @param differenceMinor the payment minus the amount due; 0 for an allowed partial payment
+   * @param differenceMinor what is left of the payment, minus the amount due; 0 for an allowed
+   *     partial payment
    * @param offersPartPayment whether the operator may leave a shortfall due instead of accepting it
    */
   public record Candidate(
@@ -51,14 +52,19 @@ public class CandidateOrders {
    * orders that await its amount.
    *
    * @param payment a payment whose amount and currency are known
+   * @param amount what is left of it after refunds and disputes, in minor units
    * @param proposedOrderId the id of the order from whose page the operator came; may be null
    */
-  List<Candidate> findFor(PaymentView payment, String proposedOrderId) {
-    long amount = payment.amountMinor();
+  List<Candidate> findFor(PaymentView payment, long amount, String proposedOrderId) {
     String currency = payment.currency();
     List<OrderList.Row> matches = findByIdOrReference(payment.claimedOrderId());
     List<OrderList.Row> ofSameAmount =
-        orders.withAmountDue(amount, currency, MAX_INVOICES_PER_STATE);
+        Stream.of(amount, payment.amountMinor())
+            .distinct()
+            .filter(minor -> minor > 0)
+            .flatMap(
+                minor -> orders.withAmountDue(minor, currency, MAX_INVOICES_PER_STATE).stream())
+            .toList();
     List<OrderList.Row> mentioned =
         Stream.concat(ofSameAmount.stream(), findOpenInvoices(payment).stream())
             .filter(
@@ -71,7 +77,14 @@ public class CandidateOrders {
         .distinct()
         .filter(order -> order.receivable().isOpenFor(amount) && mayPay(payment, order))
         .limit(MAX_CANDIDATES)
-        .map(order -> candidate(order, matches.contains(order), mentioned.contains(order), amount))
+        .map(
+            order ->
+                candidate(
+                    order,
+                    matches.contains(order),
+                    mentioned.contains(order),
+                    amount,
+                    amount < payment.amountMinor()))
         .toList();
   }
 
@@ -125,12 +138,17 @@ public class CandidateOrders {
   }
 
   private static Candidate candidate(
-      OrderList.Row order, boolean isNamed, boolean isMentioned, long amount) {
-    if (order.receivable().fits(amount, AmountRule.MUST_FIT)) {
+      OrderList.Row order,
+      boolean isNamed,
+      boolean isMentioned,
+      long amount,
+      boolean isPartlyReversed) {
+    if (!isPartlyReversed && order.receivable().fits(amount, AmountRule.MUST_FIT)) {
       return new Candidate(order, isNamed, isMentioned, 0, false);
     }
-    boolean offersPartPayment = order.receivable().fits(amount, AmountRule.PART_PAYMENT);
-    return new Candidate(
-        order, isNamed, isMentioned, order.balance().excessOf(amount), offersPartPayment);
+    long differenceMinor = order.balance().excessOf(amount);
+    boolean offersPartPayment =
+        differenceMinor < 0 && order.receivable().fits(amount, AmountRule.PART_PAYMENT);
+    return new Candidate(order, isNamed, isMentioned, differenceMinor, offersPartPayment);
   }
 }

@@ -74,7 +74,9 @@ public class PaymentPage extends DetailPage {
       reversedMinor = receipt.whole().reversedMinor(getPart());
       possibleDuplicateOf = getPart().confirmation() == null ? findUnconfirmedPayment() : null;
       recording = CurrentCaller.scope().isAll() ? findRecording() : null;
-      candidates = candidateFinder.findFor(payment, ConsolePage.request().getParameter("for"));
+      candidates =
+          candidateFinder.findFor(
+              payment, getLeftMinor(), ConsolePage.request().getParameter("for"));
       orderHolding =
           Optional.ofNullable(payment.claimedOrderId())
               .filter(any -> "order-state-conflict".equals(payment.reason()))
@@ -187,7 +189,7 @@ public class PaymentPage extends DetailPage {
 
   /** Returns what is left of an unapplied payment after refunds and disputes, in minor units. */
   public long getLeftMinor() {
-    return payment.amountMinor() - reversedMinor;
+    return Math.max(0, payment.amountMinor() - reversedMinor);
   }
 
   /** Describes who resolved the payment, how, when and why; a dash if nobody has. */
@@ -272,7 +274,7 @@ public class PaymentPage extends DetailPage {
     String order = FormFields.submitted("candidate" + index);
     String discrepancy =
         isUnapplied() && isReadable()
-            ? candidateFinder.findFor(payment, order).stream()
+            ? candidateFinder.findFor(payment, getLeftMinor(), order).stream()
                 .filter(candidate -> candidate.order().id().equals(order))
                 .map(this::describeDiscrepancy)
                 .findFirst()

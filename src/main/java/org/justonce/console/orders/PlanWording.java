@@ -117,6 +117,7 @@ public class PlanWording {
     long writeOffMinor = line.effect().writeOffMinor();
     return Stream.of(
             new Figure(labelOf(plan.request().kind(), amountMinor > 0), Math.abs(amountMinor)),
+            new Figure("Of that, refunded or disputed", line.effect().returnedMinor()),
             new Figure("Overpaid by", line.overpaymentMinor()),
             new Figure(WRITTEN_OFF, writeOffMinor),
             new Figure("Write-off taken back", -writeOffMinor))

@@ -6,12 +6,15 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.justonce.application.AmountFormat;
+import org.justonce.application.Refusal;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Decision;
 import org.justonce.payment.Door;
 import org.justonce.payment.Payment;
 import org.justonce.payment.PaymentConfirmation;
 import org.justonce.payment.PaymentFact;
+import org.justonce.payment.PaymentProblem;
 import org.justonce.payment.PaymentStore;
 import org.justonce.payment.ResolutionAction;
 import org.justonce.payment.reversal.PaymentReversal;
@@ -149,9 +152,61 @@ public final class LockedReceipt {
     if (kept.lacksProviderReport() && !duplicate.isUnconfirmed()) {
       kept.setConfirmation(PaymentConfirmation.MERGED);
       rows().stream()
-          .filter(share -> kept.isSplit() && share.isUnconfirmed())
+          .filter(share -> !kept.holdsMoney() && share.isUnconfirmed())
           .forEach(share -> payment(share.id()).setConfirmation(PaymentConfirmation.MERGED));
     }
+  }
+
+  /**
+   * Notes that the provider has reported an unconfirmed row, and so the shares of its split. A
+   * record that was merged into it has another reference, whose own report would be news.
+   */
+  public void confirm(String paymentId) {
+    String copyId = row(paymentId).settledAsId();
+    for (Payment row : rows()) {
+      boolean isReported =
+          row.hasGeneratedRef() || row.id().equals(paymentId) || row.id().equals(copyId);
+      if (row.lacksProviderReport() && (isReported || row.holdsMoney())) {
+        payment(row.id())
+            .setConfirmation(
+                isReported ? PaymentConfirmation.CONFIRMED : PaymentConfirmation.MERGED);
+      }
+    }
+  }
+
+  /**
+   * Why a row cannot be dismissed as no money. If a provider's report has contradicted a record,
+   * only one of the two can go, and what stays must cover the report.
+   */
+  public Optional<Refusal> refusalToDismiss(Payment dismissed) {
+    Receipt receipt = current();
+    if (receipt.isOnlyPartAndRefunded(dismissed.id())) {
+      return Optional.of(
+          PaymentProblem.conflict(
+              "The payment has a refund, which would no longer count. Merge it with the right payment, or record it again with the right amount."));
+    }
+    List<ReceiptPart> others =
+        receipt.partsIn(dismissed.currency()).stream()
+            .filter(part -> !part.id().equals(dismissed.id()))
+            .toList();
+    long restMinor = Receipt.sum(others, ReceiptPart::amountMinor);
+    long recordedMinor =
+        Receipt.sum(others, part -> row(part.id()).isUnconfirmed() ? part.amountMinor() : 0);
+    return stored.rows.stream()
+        .filter(row -> row.door().isFromProvider())
+        .findFirst()
+        .filter(report -> stored.rows.getFirst().isUnconfirmed())
+        .filter(report -> report.currency().equals(dismissed.currency()))
+        .filter(
+            report ->
+                report.id().equals(dismissed.id())
+                    ? recordedMinor != report.amountMinor()
+                    : restMinor < report.amountMinor())
+        .map(
+            report ->
+                PaymentProblem.conflict(
+                    "The provider has reported %s under this reference, and the books would then have another amount."
+                        .formatted(AmountFormat.of(report.amountMinor(), report.currency()))));
   }
 
   /** Stores the receipt's id in those of its further rows that lack it. */
@@ -253,6 +308,12 @@ public final class LockedReceipt {
     if (contains(request.partId())) {
       stored.requests.put(request.id(), request);
     }
+  }
+
+  /** Gives the reversals the shares that they have in a plan. Booking the receipt stores them. */
+  public void takeSharesFrom(Receipt plan) {
+    stored.reversals.replaceAll(
+        (id, own) -> own.withShares(plan.reversal(id).orElse(own).shares()));
   }
 
   /**

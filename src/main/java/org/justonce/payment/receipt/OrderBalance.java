@@ -7,7 +7,8 @@ import org.justonce.payment.reversal.PaymentReversalFact.State;
 
 /**
  * An order's money, in minor units. A refunded payment still counts as paid, but money that was
- * lost in a dispute, or refunded before the order was paid, is outstanding again.
+ * lost in a dispute, refunded before the order was paid, or gone before an operator applied its
+ * payment, is outstanding again.
  *
  * @param paidMinor the sum of the order's allocations
  * @param refundedMinor may exceed the amount paid
@@ -93,6 +94,13 @@ public record OrderBalance(
     long paid = Math.addExact(paidMinor, paymentMinor);
     long writtenOff = writtenOffMinor + writeOffMinor;
     return new OrderBalance(totalMinor, paid, refundedMinor, disputedMinor, lostMinor, writtenOff);
+  }
+
+  /** Adds the part of a payment that has gone back already. It leaves the debt as it is. */
+  public OrderBalance plusReturned(long minor) {
+    long paid = Math.addExact(paidMinor, minor);
+    long lost = lostMinor + minor;
+    return new OrderBalance(totalMinor, paid, refundedMinor, disputedMinor, lost, writtenOffMinor);
   }
 
   /** Replaces the refunded, disputed and lost amounts by those of the order's receipts. */

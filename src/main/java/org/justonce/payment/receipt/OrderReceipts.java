@@ -24,8 +24,19 @@ public record OrderReceipts(List<Allocation> allocations, List<UnmatchedReversal
   /** The part of a receipt that pays the order. */
   public record Allocation(Receipt receipt, ReceiptPart part) {
 
+    /** The reversals of the money that the order has received. */
     Stream<Reversal> reversals() {
-      return receipt.reversals().stream().filter(reversal -> reversal.shareOf(part) > 0);
+      return receipt.reversals().stream()
+          .filter(reversal -> reversal.shareOf(part) > 0 && !part.cameShortOf(reversal));
+    }
+
+    /** The part, less what had gone back before an operator applied it, and is still gone. */
+    long receivedMinor() {
+      long goneMinor =
+          Receipt.sum(
+              receipt.reversals(),
+              each -> each.takesMoney() && part.cameShortOf(each) ? each.shareOf(part) : 0);
+      return Math.max(0, part.amountMinor() - goneMinor);
     }
 
     long sumOfShares(Predicate<Reversal> isCounted) {
@@ -55,10 +66,11 @@ public record OrderReceipts(List<Allocation> allocations, List<UnmatchedReversal
   }
 
   /**
-   * The part of the allocations that is outstanding again ("lost"): lost disputes, and the refunds
-   * from before the order was paid. An overpayment that was refunded cannot make up for them, and
-   * so counts as lost too. For example, 60 and 60 pay an order of 100, and 20 are refunded. If 60
-   * are then lost, this is 80, and 100 - 120 + 80 = 60 are owed.
+   * The part of the allocations that is outstanding again ("lost"): lost disputes, the refunds from
+   * before the order was paid, and what a payment lacked when an operator applied it. An
+   * overpayment that was refunded cannot make up for them, and so counts as lost too. For example,
+   * 60 and 60 pay an order of 100, and 20 are refunded. If 60 are then lost, this is 80, and 100 -
+   * 120 + 80 = 60 are owed.
    *
    * <p>Money that replaces a lost payment is no overpayment. It begins a new round of payments,
    * whose excess is measured against what was due then.
@@ -71,12 +83,13 @@ public record OrderReceipts(List<Allocation> allocations, List<UnmatchedReversal
         isRefund
             .and(refund -> dueAgainUntil != null && !refund.reportedAt().isAfter(dueAgainUntil))
             .or(dispute -> dispute.state() == State.LOST);
-    long lostMinor = 0;
+    long lostMinor =
+        Receipt.sum(allocations, each -> each.part().amountMinor() - each.receivedMinor());
     long dueMinor = totalMinor;
     for (List<Allocation> round : rounds(isLoss)) {
-      long paidMinor = Receipt.sum(round, each -> each.part().amountMinor());
+      long paidMinor = Receipt.sum(round, Allocation::receivedMinor);
       long takenMinor =
-          Receipt.sum(round, each -> Math.min(each.part().amountMinor(), each.sumOfShares(isLoss)));
+          Receipt.sum(round, each -> Math.min(each.receivedMinor(), each.sumOfShares(isLoss)));
       long refundedExcessMinor =
           Math.min(
               Receipt.sum(round, each -> each.sumOfShares(isRefund.and(isLoss.negate()))),

@@ -1,6 +1,8 @@
 package org.justonce.payment.receipt;
 
+import java.time.Instant;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -79,6 +81,19 @@ public record Receipt(
   /** The amount of the part that is refunded or disputed. It may exceed the part. */
   public long reversedMinor(ReceiptPart part) {
     return sum(reversals, reversal -> reversal.takesMoney() ? reversal.shareOf(part) : 0);
+  }
+
+  /** As {@link #reversedMinor(ReceiptPart)}, but at most the part; 0 for a row that is no part. */
+  public long returnedMinor(String partId) {
+    return part(partId).map(part -> Math.min(part.amountMinor(), reversedMinor(part))).orElse(0L);
+  }
+
+  /** When the latest refund or dispute that takes money from the part was reported. */
+  public Optional<Instant> lastReversedAt(String partId) {
+    return reversals.stream()
+        .filter(reversal -> reversal.takesMoney() && reversal.shares().containsKey(partId))
+        .map(Reversal::reportedAt)
+        .max(Comparator.naturalOrder());
   }
 
   long reversedMinor(ReceiptPart part, State state) {

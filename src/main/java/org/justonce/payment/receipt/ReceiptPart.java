@@ -14,6 +14,8 @@ import org.justonce.payment.PaymentProblem;
  * @param intendedOrderId the order that it was meant for, or that it has left; null for none
  * @param confirmation null unless a shop or an operator reported the money
  * @param appliedAt when the part came to its order; meaningless without an order
+ * @param dueAgainUntil the refunds and disputes that were reported until then had taken their money
+ *     before an operator applied the part, and so have never paid its order; null for none
  */
 public record ReceiptPart(
     String id,
@@ -24,7 +26,8 @@ public record ReceiptPart(
     long amountMinor,
     String currency,
     PaymentConfirmation confirmation,
-    Instant appliedAt) {
+    Instant appliedAt,
+    Instant dueAgainUntil) {
 
   /** What the money is used for. */
   public enum Use {
@@ -48,7 +51,28 @@ public record ReceiptPart(
         row.amountMinor(),
         row.currency(),
         confirmation,
-        row.appliedAt());
+        row.appliedAt(),
+        row.dueAgainUntil());
+  }
+
+  /** Describes a share of this part that a split is going to make. Its order may be null. */
+  public ReceiptPart share(String shareId, String shareOrderId, long shareMinor) {
+    return new ReceiptPart(
+        shareId,
+        shareOrderId == null ? Use.UNALLOCATED : Use.ALLOCATED,
+        bookedRef,
+        shareOrderId,
+        intendedOrderId,
+        shareMinor,
+        currency,
+        confirmation,
+        appliedAt,
+        null);
+  }
+
+  /** Whether the reversal had taken its share before an operator applied this part. */
+  boolean cameShortOf(Reversal reversal) {
+    return dueAgainUntil != null && !reversal.reportedAt().isAfter(dueAgainUntil);
   }
 
   private static Use useOf(Payment row) {

@@ -148,12 +148,28 @@ public record ReceiptStore(
         : Optional.empty();
   }
 
+  /** Whether the report repeats this row, and all of its money is in the books. */
+  public boolean isBookedAs(Payment row, PaymentFact report) {
+    return row.isRepeatedBy(report)
+        && (!row.isReplacedAsUnconfirmed() || unconfirmedMinor(row) >= report.amountMinor());
+  }
+
+  /** The unconfirmed money of a row's receipt, such as the shares that are left of its split. */
+  public long unconfirmedMinor(Payment row) {
+    payments.flush();
+    return new ReceiptRows(database)
+        .of(row.id()).stream()
+            .filter(each -> each.holdsMoney() && each.isUnconfirmed())
+            .mapToLong(Payment::amountMinor)
+            .sum();
+  }
+
   /**
    * Whether a provider's report is recorded already: as the row that has its reference, or as a
    * further report.
    */
   public boolean isRecorded(Payment withReference, PaymentFact report) {
-    if (withReference.isRepeatedBy(report)) {
+    if (isBookedAs(withReference, report)) {
       return true;
     }
     payments.flush();

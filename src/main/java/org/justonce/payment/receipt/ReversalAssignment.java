@@ -144,11 +144,34 @@ public final class ReversalAssignment {
     return result;
   }
 
-  /** Assigns the reversals of a part that was split to the parts that have replaced it. */
-  public static Receipt assignAfterSplit(Receipt before, Receipt after) {
-    List<ReceiptPart> added =
-        after.parts().stream().filter(part -> before.part(part.id()).isEmpty()).toList();
-    return assign(after.withParts(added), Reversal::takesMoney).withParts(after.parts());
+  /**
+   * Assigns the reversals of a part that is split to some of its shares: first to the remainder,
+   * and then to all, the only or the named one.
+   *
+   * @return the receipt with only these shares as its parts
+   */
+  public static Receipt assignToShares(Receipt receipt, String partId, List<ReceiptPart> shares) {
+    Receipt result = receipt.withParts(shares);
+    for (Reversal reversal : receipt.reversals()) {
+      Map<String, Long> ofOtherParts = new HashMap<>(reversal.shares());
+      if (ofOtherParts.remove(partId) != null && reversal.takesMoney()) {
+        ReversalAssignment rest = new ReversalAssignment(result, reversal.withShares(ofOtherParts));
+        result = result.with(reversal.withShares(rest.divideAmongShares()));
+      }
+    }
+    return result;
+  }
+
+  private Map<String, Long> divideAmongShares() {
+    take(withUse(Use.UNALLOCATED, parts), this::availableMinor);
+    List<ReceiptPart> allocations = withUse(Use.ALLOCATED, parts);
+    boolean isClear =
+        allocations.size() == 1 || restMinor >= Receipt.sum(allocations, this::availableMinor);
+    take(
+        allocations,
+        part ->
+            isClear || part.orderId().equals(reversal.namedOrderId()) ? availableMinor(part) : 0);
+    return shares;
   }
 
   /**

@@ -308,13 +308,15 @@ abstract class Schema71CorrectionsContract extends Schema55Contract {
     assertThat(move("closedDay.from", fields)).isEqualTo("200");
 
     assertBalances(
-        "closedDay", Map.of("from", "PAID owed=1000", "to", "PAID paid=1000 refunded=300"));
+        "closedDay",
+        Map.of("from", "PAID owed=1000", "to", "PAID paid=1000 refunded=300 writtenOff=300"));
     assertNewEntries(
         "closedDay",
         "ALLOCATION -1000 closedDay.from",
         "ALLOCATION 1000 closedDay.to",
         "ALLOCATION 300 closedDay.from",
-        "ALLOCATION -300 closedDay.to");
+        "ALLOCATION -300 closedDay.to",
+        "WRITE_OFF 300 closedDay.to");
   }
 
   @Test
