@@ -42,16 +42,32 @@ public record MoneyFinding(
      */
     SHARES_DO_NOT_ADD_UP(
         ofPayments(
-            "ABS(p.amount_minor - COALESCE((SELECT SUM(s.amount_minor) FROM payment s WHERE s.recorded_at = p.recorded_at AND s.split_id = p.id AND s.id <> p.id), 0))",
-            """
+                "ABS(p.amount_minor - COALESCE((SELECT SUM(s.amount_minor) FROM payment s WHERE s.recorded_at = p.recorded_at AND s.split_id = p.id AND s.id <> p.id), 0))",
+                """
             p.status = 'DISMISSED' AND p.split_id = p.id AND p.claim IS NULL AND NOT EXISTS (SELECT 1 FROM payment s
-              WHERE s.recorded_at = p.recorded_at AND s.split_id = s.id AND s.id <> p.id AND s.shared_ref IS NOT NULL)""")),
+              WHERE s.recorded_at = p.recorded_at AND s.split_id = s.id AND s.id <> p.id AND s.shared_ref IS NOT NULL)""")
+            + " UNION ALL "
+            // Release 1.3.0 has confirmed a split record without booking its dismissed shares
+            // again.
+            + ofPayments(
+                "p.amount_minor - COALESCE((SELECT SUM(s.amount_minor) FROM payment s WHERE s.receipt_id = p.id AND s.status <> 'DISMISSED'), 0)",
+                "p.status = 'DISMISSED' AND p.split_id = p.id AND p.claim = 'CONFIRMED' AND p.receipt_id IS NULL")),
     /** A provider's report differs from the unconfirmed payment that has its reference. */
     CLAIM_CONTRADICTED(ofWaitingReports("c.id = p.receipt_id")),
-    /** The payment names an order that an unconfirmed payment of the same amount has paid. */
+    /**
+     * An unconfirmed payment of the same amount has paid the order that the payment names, or has
+     * its reference at another provider, whose name may be mistyped.
+     */
     POSSIBLY_SAME_MONEY(
         ofWaitingReports(
-            "p.receipt_id IS NULL AND c.order_id = p.claimed_order_id AND c.amount_minor = p.amount_minor AND c.currency = p.currency")),
+                "p.receipt_id IS NULL AND c.order_id = p.claimed_order_id AND c.amount_minor = p.amount_minor AND c.currency = p.currency")
+            + """
+             UNION SELECT p.id, c.order_id, %s, p.amount_minor, p.currency FROM payment p, payment c
+            WHERE p.recorded_at >= ?1 AND p.recorded_at < ?2 AND p.door IN ('CALLBACK', 'QUEUE') AND (p.status <> 'DISMISSED' OR p.split_id = p.id)
+              AND c.provider_ref = p.provider_ref AND c.provider <> p.provider AND c.amount_minor = p.amount_minor AND c.currency = p.currency
+              AND c.claim = 'OPEN' AND (c.status <> 'DISMISSED'
+                OR (SELECT COUNT(*) FROM payment s WHERE s.receipt_id = c.id AND s.status <> 'DISMISSED') > 0)"""
+                .formatted(NO_ID)),
     PAYMENT_NOT_CAPTURED(
         ofPayments(
                 "p.amount_minor",

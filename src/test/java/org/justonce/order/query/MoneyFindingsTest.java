@@ -92,6 +92,29 @@ class MoneyFindingsTest extends ReceiptFixture {
   }
 
   @Test
+  void aRecordUnderAMistypedProviderIsFoundUntilItIsMerged() {
+    claim("plian", "tx");
+    deliver("settled", "unknown", 100);
+    assertThat(findings()).containsExactly("POSSIBLY_SAME_MONEY 100");
+
+    services.ungated.correct(
+        new Correction.Merge(paymentWith("provider", "plain"), paymentWith("provider", "plian")),
+        DECISION);
+    assertThat(findings()).isEmpty();
+  }
+
+  @Test
+  void aConfirmedRecordWhoseShareWasDismissedIsFound() {
+    splitTransferOf(170);
+    execute("UPDATE payment SET claim = 'CONFIRMED'");
+    assertThat(findings()).isEmpty();
+
+    services.ungated.markRefunded(paymentWith("status", "UNAPPLIED"), DECISION);
+    execute("UPDATE payment SET status = 'DISMISSED' WHERE status = 'REFUNDED'");
+    assertThat(findings()).containsExactly("SHARES_DO_NOT_ADD_UP 20");
+  }
+
+  @Test
   void aPaymentWhoseHoldWasReleasedIsFound() {
     claim("plain", "tx");
     execute(
