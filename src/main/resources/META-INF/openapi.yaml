@@ -3412,6 +3412,7 @@ components:
         outstandingMinor: {type: integer, format: int64, description: what is due or owed before the action}
         reversedMinor: {type: integer, format: int64, description: "what is refunded or disputed before the action; for a refund, with the pending refunds"}
         amountMinor: {type: integer, format: int64, description: the money that the order gains; below 0 if it loses money}
+        returnedMinor: {type: integer, format: int64, description: "the part of that money that is refunded or disputed already, and pays nothing; left out if 0"}
         writeOffMinor: {type: integer, format: int64, description: the debt that is given up; below 0 if a write-off is reversed}
     ApprovalDetails:
       type: object

@@ -261,6 +261,24 @@ class ConfirmedPlansTest extends MoneyFixture {
   }
 
   @Test
+  void applyingAPartlyRefundedPaymentShowsWhatIsWrittenOff() {
+    String payment = transfer("tx", "INV", 100);
+    report(Change.REFUNDED, "re", null, 40);
+    ResolvePayment apply =
+        new ResolvePayment(
+            ResolutionAction.APPLY,
+            invoice(100),
+            null,
+            AmountRule.ACCEPT_DIFFERENCE,
+            List.of(),
+            DECISION);
+
+    assertThat(figures(plan(commands -> commands.resolve(payment, apply))))
+        .isEqualTo(
+            "100 | Due before 100, Gets 100, Of that, refunded or disputed 40, Written off 40, Stays due 0");
+  }
+
+  @Test
   void anAssignmentShowsEachOrdersShare() {
     List<String> orders = splitTransfer(150, 100, 50);
     report(Change.REFUNDED, "re", orders.get(0), 30);

@@ -274,4 +274,22 @@ class RecordedRefundsTest extends MoneyFixture {
     takeBack(refundIds().get(0));
     assertThat(waitingAmounts()).containsExactly("500");
   }
+
+  @Test
+  void whatAReportHasMoreThanItsRecordIsBookedToo() {
+    recordRefund(payment, HOUSE, "T-1", 300L, null);
+    recordRefund(payment, BANK, "re", 100L, null);
+
+    for (int i = 0; i < 2; i++) {
+      reportByHouse("refunded", "T-1", 500);
+      report(Change.REFUNDED, "re", null, 1000);
+    }
+    assertThat(List.of(balanceAt(BANK), balanceAt(HOUSE))).containsExactly("9000", "-500");
+    assertThat(books(order)).isEqualTo("PAID paid 10000 refunded 1300");
+
+    assertThat(recordRefund(payment, HOUSE, "T-1#part-2", 200L, null)).isEqualTo("done");
+    report(Change.REFUND_FAILED, "re", null, 1000);
+    assertThat(List.of(balanceAt(BANK), balanceAt(HOUSE))).containsExactly("10000", "-500");
+    assertThat(books(order)).isEqualTo("PAID paid 10000 refunded 500");
+  }
 }

@@ -77,12 +77,12 @@ record PlanPreviews(OrderQueries orders, PaymentQueries payments) {
     if (kind.isAboutReversal()) {
       return new Line(effect, isDueUnknown ? null : effect.outstandingMinor(), 0);
     }
-    OrderBalance after = before.plus(effect.amountMinor(), effect.writeOffMinor());
+    OrderBalance after = before.plus(effect.netMinor(), effect.writeOffMinor());
     return new Line(
         // Money that arrives after all takes back a write-off, which the effect does not say.
         effect.withWriteOff(after.writtenOffMinor() - before.writtenOffMinor()),
-        isDueUnknown ? null : after.outstandingMinor(),
-        Math.max(0, effect.amountMinor() - before.collectibleMinor()));
+        isDueUnknown && kind != Kind.APPLY_PAYMENT ? null : after.outstandingMinor(),
+        Math.max(0, effect.netMinor() - before.collectibleMinor()));
   }
 
   private long remainderMinor(MoneyRequest request, MoneyAtRisk risk, Optional<ReceiptPart> part) {

@@ -76,8 +76,7 @@ public record PaymentReversalService(
     database.connect();
     PaymentReversalResult result = recordUndivided(fact, arrival);
     // One transfer may have carried several refunds, among which an operator has divided it.
-    List<PaymentReversalFact> parts =
-        result == AMOUNT_MISMATCH ? reversals.partsOf(fact) : List.of();
+    List<PaymentReversalFact> parts = result == AMOUNT_MISMATCH ? partsOf(fact) : List.of();
     long sumMinor = parts.stream().mapToLong(part -> part.payment().amountMinor()).sum();
     if (parts.size() < 2 || sumMinor != fact.payment().amountMinor()) {
       return result;
@@ -85,6 +84,29 @@ public record PaymentReversalService(
     List<PaymentReversalResult> results =
         parts.stream().map(part -> recordUndivided(part, arrival)).toList();
     return results.stream().filter(each -> each != RECORDED).findFirst().orElse(RECORDED);
+  }
+
+  /** What a refund has more than an operator's unconfirmed record of it becomes a second part. */
+  private List<PaymentReversalFact> partsOf(PaymentReversalFact fact) {
+    List<PaymentReversalFact> parts = reversals.partsOf(fact);
+    long excessMinor =
+        parts.size() == 1
+            ? fact.payment().amountMinor() - parts.getFirst().payment().amountMinor()
+            : 0;
+    if (excessMinor <= 0 || fact.change() != Change.REFUNDED || !hasUnconfirmedRecord(fact)) {
+      return parts;
+    }
+    String reference = PaymentReversal.prefixOf(fact.reference(), PaymentReversalFact.PART) + 2;
+    return List.of(parts.getFirst(), fact.ofPart(reference, excessMinor));
+  }
+
+  private boolean hasUnconfirmedRecord(PaymentReversalFact fact) {
+    String reversalId = reversals.find(fact).orElseThrow().id();
+    return refunds.paymentOfRecord(fact).stream()
+        .flatMap(paymentId -> locks.lock(paymentId).current().requests().stream())
+        .filter(request -> reversalId.equals(request.reversalId()))
+        .flatMap(request -> refunds.find(request.id()).stream())
+        .anyMatch(Refund::isUnconfirmed);
   }
 
   private PaymentReversalResult recordUndivided(PaymentReversalFact fact, Arrival arrival) {

@@ -17,6 +17,7 @@ import org.justonce.payment.Payment;
 import org.justonce.payment.PaymentFact;
 import org.justonce.payment.PaymentView;
 import org.justonce.payment.receipt.Reversal;
+import org.justonce.simulation.money.Dimensions.Debt;
 import org.justonce.simulation.money.Dimensions.Mistake;
 import org.justonce.simulation.money.Truth.Purpose;
 import org.justonce.simulation.money.Truth.ReversalState;
@@ -172,7 +173,7 @@ final class Bookkeeper {
           && books.bookedMinor(parts, order) > payment.shareMinor(order)) {
         orderWithRoomFor(part, missingShares(payment, parts))
             .ifPresentOrElse(
-                target -> commands.move(part, target, ruleFor(target, part.amountMinor(), payment)),
+                target -> commands.move(part, target, ruleFor(target, part, payment)),
                 () -> commands.unapply(part));
         parts = books.partsOf(payment);
       }
@@ -232,7 +233,7 @@ final class Bookkeeper {
     PaymentView part = Books.unapplied(parts).get(0);
     orderWithRoomFor(part, missing)
         .ifPresentOrElse(
-            order -> commands.apply(part, order, ruleFor(order, part.amountMinor(), payment)),
+            order -> commands.apply(part, order, ruleFor(order, part, payment)),
             () -> split(payment, part, missing));
     return true;
   }
@@ -253,6 +254,15 @@ final class Bookkeeper {
       left -= amount;
     }
     commands.split(part, shares);
+  }
+
+  /** An operator who gives up debts does so at once for an order's last part, if that is short. */
+  private AmountRule ruleFor(Purpose order, PaymentView part, TruePayment payment) {
+    boolean writesOff =
+        state.scenario.get(Debt.class).isWrittenOff()
+            && books.leftMinor(part) < part.amountMinor()
+            && books.order(order).paidMinor() + part.amountMinor() == state.truth.paidMinor(order);
+    return writesOff ? AmountRule.ACCEPT_DIFFERENCE : ruleFor(order, part.amountMinor(), payment);
   }
 
   private AmountRule ruleFor(Purpose purpose, long amountMinor, TruePayment payment) {

@@ -104,14 +104,14 @@ final class Claims {
           state.shop.services.orders.markPaid(
               state.tenantOf(order), fact, Arrival.byApi().withValueDate(day)));
     }
-    AmountRule rule = ruleFor(order, amountMinor);
+    AmountRule rule = ruleFor(order, ref, amountMinor);
     state.log("the operator " + description + ", " + rule);
     if (rule == AmountRule.ACCEPT_DIFFERENCE && amountMinor < order.totalMinor) {
       state.truth.forgivenMinor.merge(order, order.totalMinor - amountMinor, Math::max);
     }
     return commands
         .claim(fact, rule, day)
-        .map(this::isApplied, request -> approveNowOrLater(order, request));
+        .map(this::isApplied, request -> approveNowOrLater(order, rule, request));
   }
 
   private boolean isApplied(PaymentResult result) {
@@ -125,8 +125,12 @@ final class Claims {
     return result instanceof PaymentResult.Applied;
   }
 
-  private AmountRule ruleFor(Purpose order, long amountMinor) {
-    if (amountMinor == order.totalMinor) {
+  private AmountRule ruleFor(Purpose order, String ref, long amountMinor) {
+    boolean isPartlyGone =
+        state.truth.find(ref).filter(payment -> !payment.reversalsInEffect().isEmpty()).stream()
+            .flatMap(payment -> Books.unapplied(books.partsOf(payment)).stream())
+            .anyMatch(part -> books.leftMinor(part) < part.amountMinor());
+    if (amountMinor == order.totalMinor && !isPartlyGone) {
       return AmountRule.MUST_FIT;
     }
     return state.overpays(order, amountMinor) || state.scenario.get(Debt.class).isWrittenOff()
@@ -134,19 +138,20 @@ final class Claims {
         : AmountRule.PART_PAYMENT;
   }
 
-  private boolean approveNowOrLater(Purpose order, Approval request) {
+  private boolean approveNowOrLater(Purpose order, AmountRule rule, Approval request) {
     if (!state.scenario.has(Approving.CLAIM_APPROVED_LATE)) {
-      return commands.approve(request).status() == Approval.Status.APPROVED;
+      return commands.approveClaim(request, rule).status() == Approval.Status.APPROVED;
     }
     long shownMinor = Books.outstandingMinor(books.order(order));
-    lateApprovals.add(() -> approveLate(order, request, shownMinor));
+    lateApprovals.add(() -> approveLate(order, rule, request, shownMinor));
     return false;
   }
 
-  private void approveLate(Purpose order, Approval request, long shownOutstandingMinor) {
+  private void approveLate(
+      Purpose order, AmountRule rule, Approval request, long shownOutstandingMinor) {
     state.log("the claim for " + order + " has waited for approval until now");
     OrderView before = books.order(order);
-    commands.approve(request);
+    commands.approveClaim(request, rule);
     if (Books.outstandingMinor(before) != shownOutstandingMinor) {
       assertThat(books.order(order).paidMinor())
           .as("an approval books nothing once its order has changed")

@@ -33,7 +33,9 @@ final class Dimensions {
           List.of(Payout.values()),
           List.of(Errand.values()),
           List.of(BankFeed.values()),
-          List.of(Day.values()));
+          List.of(Day.values()),
+          List.of(Rework.values()),
+          List.of(BankChannel.values()));
 
   private Dimensions() {}
 
@@ -325,6 +327,25 @@ final class Dimensions {
     BANK_IS_SILENT,
     BANK_REPORTS_FIRST,
     BANK_REPORTS_LATER
+  }
+
+  /** What an operator does with a further transfer, which the house bank reports in any case. */
+  enum Rework {
+    NO_REWORK,
+    /** The transfer is recorded and split. Its shares are dismissed before the bank reports it. */
+    ALL_SHARES_DISMISSED,
+    ONE_SHARE_DISMISSED,
+    /** It is recorded, perhaps wrongly. Random commands come before and after the bank's report. */
+    RANDOM_COMMANDS,
+    /** It is refunded in part, and then split whole. The refund fails in the end. */
+    SPLIT_AFTER_REFUND
+  }
+
+  /** How the house bank's report of that transfer arrives. */
+  enum BankChannel {
+    BY_WEBHOOK,
+    BY_MESSAGE,
+    BY_LOOKUP
   }
 
   /** When the payment and the errand's money have moved. Everything is reported on 1 January. */

@@ -4,6 +4,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import org.justonce.simulation.money.Dimensions.Approving;
+import org.justonce.simulation.money.Dimensions.BankChannel;
 import org.justonce.simulation.money.Dimensions.Extent;
 import org.justonce.simulation.money.Dimensions.Feed;
 import org.justonce.simulation.money.Dimensions.Funds;
@@ -15,6 +16,7 @@ import org.justonce.simulation.money.Dimensions.Protocol;
 import org.justonce.simulation.money.Dimensions.Reporters;
 import org.justonce.simulation.money.Dimensions.Restore;
 import org.justonce.simulation.money.Dimensions.ReversalFields;
+import org.justonce.simulation.money.Dimensions.Rework;
 import org.justonce.simulation.money.Dimensions.SecondIncident;
 import org.justonce.simulation.money.Dimensions.Timing;
 import org.justonce.simulation.money.Truth.Purpose;
@@ -43,6 +45,9 @@ final class Exclusions {
               && !funds.shares().keySet().equals(Set.of(Purpose.ORDER_A)))
           || (other instanceof Reporters reporters && !reporters.includes(Reporters.PROVIDER))
           || other.equals(Incident.REFUND_THERE_MARKED);
+    }
+    if (value.equals(Rework.NO_REWORK)) {
+      return variesAny(other, Set.of(BankChannel.class));
     }
     if (value.equals(Protocol.STRIPE)) {
       return variesAny(other, Set.of(PaymentFields.class, ReversalFields.class))

@@ -43,6 +43,7 @@ final class History {
   private final Bookkeeper bookkeeper;
   private final Closing closing;
   private final Errands errands;
+  private final ReworkedTransfer reworkedTransfer;
   private final Books books;
   private final Oracle oracle;
   private final RefundProbe refundProbe;
@@ -75,6 +76,7 @@ final class History {
     bookkeeper = new Bookkeeper(state, books, commands);
     closing = new Closing(state, books, commands, bookkeeper, checkout, refunds);
     errands = new Errands(state, books, commands, refunds, checkout, provider, network);
+    reworkedTransfer = new ReworkedTransfer(state, commands);
     oracle = new Oracle(state, books);
     refundProbe = new RefundProbe(state, books);
     secondProvider = new SecondProvider(state, books, commands, refunds);
@@ -132,6 +134,7 @@ final class History {
     oracle.checkEvents();
     oracle.checkTenants();
     oracle.checkOperatorsRefunds(refunds.operatorsRefunds(), approvalServices);
+    reworkedTransfer.play();
     oracle.checkClosedJournal();
   }
 

@@ -13,10 +13,16 @@ final class HouseBank {
   static final String NAME = "house";
 
   private final HistoryState state;
+  private final String eventIdPrefix;
   private int eventCount;
 
   HouseBank(HistoryState state) {
+    this(state, "outside");
+  }
+
+  HouseBank(HistoryState state, String eventIdPrefix) {
     this.state = state;
+    this.eventIdPrefix = eventIdPrefix;
   }
 
   /** Changes the true balance on this day, which is null for today. */
@@ -66,6 +72,7 @@ final class HouseBank {
         HistoryState.dated(
             Json.createObjectBuilder().add("type", type).add("data", data).build(), day);
     state.log("  " + provider + " reports " + event);
-    state.shop.deliver(provider, new GenericAccount.Event("outside-" + eventCount++, event));
+    state.shop.deliver(
+        provider, new GenericAccount.Event(eventIdPrefix + "-" + eventCount++, event));
   }
 }

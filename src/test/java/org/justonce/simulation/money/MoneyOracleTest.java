@@ -29,6 +29,9 @@ import org.justonce.provider.reconcile.TestedShop;
  *       the journal then equal the truth.
  *   <li>Whatever staff do without Justonce, the operator can make each provider's balance and each
  *       order's debt equal the truth. By value date, each month has the money that moved in it.
+ *   <li>What had gone back before an operator applied its payment stays due, or is written off.
+ *   <li>Whatever an operator does with a recorded transfer, the bank's report of it is in the
+ *       books.
  *   <li>At the end, each debt can be booked or written off, and exactly what is left can be
  *       refunded.
  *   <li>The operator's refunds count towards the approval threshold, and belong to their tenant.

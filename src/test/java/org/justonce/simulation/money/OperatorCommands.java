@@ -39,7 +39,8 @@ import org.justonce.simulation.money.Truth.TruePayment;
 
 /**
  * Sends an operator's commands through {@link DualControl}, and has a second person approve them
- * where that is required. A command that is rejected fails the history, unless it is a claim.
+ * where that is required. A command that is rejected fails the history, unless it is a claim or a
+ * try.
  */
 final class OperatorCommands {
   /** The corrections, each of which a run must use. */
@@ -52,7 +53,9 @@ final class OperatorCommands {
     ASSIGN,
     DISMISS,
     TAKE_BACK,
-    END_AS_UNCOLLECTABLE
+    END_AS_UNCOLLECTABLE,
+    RETURNED_MONEY_STAYS_DUE,
+    WRITE_OFF_OF_RETURNED_MONEY
   }
 
   private static final ApiClient REQUESTER = financeUser("ann", null);
@@ -62,11 +65,13 @@ final class OperatorCommands {
   private final HistoryState state;
   private final DualControl dualControl;
   private final Approvals approvals;
+  private final Shortfalls shortfalls;
 
   OperatorCommands(HistoryState state, TestedApprovalServices services) {
     this.state = state;
     dualControl = services.dualControl();
     approvals = services.approvals();
+    shortfalls = new Shortfalls(state, new Books(state));
   }
 
   private static ApiClient financeUser(String name, String tenant) {
@@ -75,11 +80,15 @@ final class OperatorCommands {
 
   /** Marks an order as paid, which may be rejected or be left waiting for approval. */
   ResultOrApproval<PaymentResult> claim(PaymentFact fact, AmountRule rule, LocalDate day) {
-    return runAs(
-        REQUESTER, () -> dualControl.markPaid(new MarkOrderPaid(fact, rule, DECISION, day)));
+    MarkOrderPaid command = new MarkOrderPaid(fact, rule, DECISION, day);
+    return shortfalls.resultOf(rule, () -> runAs(REQUESTER, () -> dualControl.markPaid(command)));
   }
 
-  Approval approve(Approval request) {
+  Approval approveClaim(Approval request, AmountRule rule) {
+    return shortfalls.resultOf(rule, () -> approve(request));
+  }
+
+  private Approval approve(Approval request) {
     Approval decided = runAs(APPROVER, () -> approvals.approve(request.id()));
     state.log("  a second person approves: " + decided.status());
     return decided;
@@ -103,10 +112,13 @@ final class OperatorCommands {
     ResolvePayment command =
         new ResolvePayment(
             ResolutionAction.APPLY, state.orderIds.get(order), null, rule, List.of(), DECISION);
-    execute(
-        "applies",
-        "%s to %s, %s".formatted(Books.describe(part), order, rule),
-        () -> dualControl.resolve(part.id(), command));
+    shortfalls.follow(
+        rule,
+        () ->
+            execute(
+                "applies",
+                "%s to %s, %s".formatted(Books.describe(part), order, rule),
+                () -> dualControl.resolve(part.id(), command)));
     if (rule == AmountRule.PART_PAYMENT) {
       state.occurred.add(CorrectionKind.PART_PAYMENT);
     }
@@ -147,7 +159,13 @@ final class OperatorCommands {
           .as("one tenant's operator cannot take another tenant's money")
           .containsInstanceOf(CorrectionResult.Refused.class);
     }
-    correct(CorrectionKind.MOVE, "%s to %s, %s".formatted(Books.describe(part), order, rule), move);
+    shortfalls.follow(
+        rule,
+        () ->
+            correct(
+                CorrectionKind.MOVE,
+                "%s to %s, %s".formatted(Books.describe(part), order, rule),
+                move));
   }
 
   void unapply(PaymentView part) {
@@ -231,20 +249,47 @@ final class OperatorCommands {
                 refund.id(), UngatedCommands.recordOf(refundRef != null, refundRef), DECISION));
   }
 
+  void tryResolve(PaymentView part, ResolutionAction action, List<PaymentShare> shares) {
+    ResolvePayment command =
+        new ResolvePayment(action, null, null, AmountRule.MUST_FIT, shares, DECISION);
+    attempt(
+        "tries to " + action,
+        Books.describe(part) + " " + shares,
+        () -> dualControl.resolve(part.id(), command));
+  }
+
+  void tryCorrect(Correction correction) {
+    attempt("tries", correction.toString(), () -> dualControl.correct(correction, DECISION));
+  }
+
+  void tryRecord(PaymentFact fact) {
+    MarkOrderPaid command = new MarkOrderPaid(fact, AmountRule.MUST_FIT, DECISION, null);
+    attempt("tries to record", fact.toString(), () -> dualControl.recordPayment(command));
+  }
+
   private void correct(CorrectionKind kind, String details, Correction correction) {
     execute("corrects by " + kind, details, () -> dualControl.correct(correction, DECISION));
     state.occurred.add(kind);
   }
 
   private <T> void execute(String verb, String details, Supplier<ResultOrApproval<T>> command) {
+    assertThat(attempt(verb, details, command))
+        .as("the operator %s without rejection", verb)
+        .isEmpty();
+  }
+
+  /** Returns the rejection, if any. */
+  private <T> Optional<String> attempt(
+      String verb, String details, Supplier<ResultOrApproval<T>> command) {
     state.log("the operator " + verb + " " + details);
     ResultOrApproval<T> outcome = runAs(REQUESTER, command);
     Optional<String> rejection =
         outcome.map(
             OperatorCommands::rejectionOf, request -> Optional.ofNullable(approve(request).note()));
-    assertThat(rejection).as("the operator %s without rejection", verb).isEmpty();
+    rejection.ifPresent(reason -> state.log("  rejected: " + reason));
     state.occurred.add(
         outcome.approval().isPresent() ? Approving.APPROVED_AT_ONCE : Approving.NO_APPROVALS);
+    return rejection;
   }
 
   /** The result types of the commands share no interface, but name their rejections alike. */

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
@@ -51,6 +52,9 @@ final class Truth {
      * The orders that were still open after this refund, and to which it is therefore due again.
      */
     final Set<Purpose> dueAgainTo = EnumSet.noneOf(Purpose.class);
+
+    /** The orders to which an operator has applied the payment when this had taken its share. */
+    final Set<Purpose> neverReached = EnumSet.noneOf(Purpose.class);
 
     private TrueReversal(String ref, Map<Purpose, Long> shares, ReversalState state) {
       this.ref = ref;
@@ -203,11 +207,10 @@ final class Truth {
         .forEach(refund -> refund.dueAgainTo.add(order));
   }
 
-  /** The refunds that the order's customer has got before the order was paid. */
-  long dueAgainMinor(Purpose order) {
+  private long reversedMinor(Purpose order, Predicate<TrueReversal> isCounted) {
     return reversals().stream()
-        .filter(each -> each.state == ReversalState.REFUNDED && each.dueAgainTo.contains(order))
-        .mapToLong(refund -> refund.shares.getOrDefault(order, 0L))
+        .filter(each -> each.state != ReversalState.UNDONE && isCounted.test(each))
+        .mapToLong(each -> each.shares.getOrDefault(order, 0L))
         .sum();
   }
 
@@ -235,23 +238,26 @@ final class Truth {
 
   /**
    * The debt before any write-off. A chargeback is owed again, and a refund only if the order was
-   * open. But a refund of what the customer had overpaid cannot make up for a chargeback.
+   * open. But a refund of what the customer had overpaid cannot make up for a chargeback. What had
+   * gone back before an operator applied its payment was never paid.
    */
   long debtMinor(Purpose order) {
-    long excess =
-        Math.max(
-            0,
-            total(payment -> payment.settlesDebt ? 0 : payment.shareMinor(order))
-                - order.totalMinor);
-    long refunded =
-        total(
-            payment ->
-                payment.settlesDebt ? 0 : payment.reversedMinor(order, ReversalState.REFUNDED));
-    long firstKept =
+    Predicate<TrueReversal> isLater = each -> !each.neverReached.contains(order);
+    Predicate<TrueReversal> isRefund = isLater.and(each -> each.state == ReversalState.REFUNDED);
+    long received =
         total(payment -> payment.settlesDebt ? 0 : payment.shareMinor(order))
-            - dueAgainMinor(order)
-            - Math.min(excess, refunded - dueAgainMinor(order))
-            - chargedBackMinor(order);
+            - reversedMinor(order, isLater.negate());
+    long dueAgain = reversedMinor(order, isRefund.and(each -> each.dueAgainTo.contains(order)));
+    long refunded =
+        reversedMinor(order, isRefund)
+            - total(
+                payment ->
+                    payment.settlesDebt ? payment.reversedMinor(order, ReversalState.REFUNDED) : 0);
+    long firstKept =
+        received
+            - dueAgain
+            - Math.min(Math.max(0, received - order.totalMinor), refunded - dueAgain)
+            - reversedMinor(order, isLater.and(each -> each.state == ReversalState.CHARGED_BACK));
     long kept =
         Math.max(0, firstKept)
             + total(payment -> payment.settlesDebt ? payment.shareMinor(order) : 0);
