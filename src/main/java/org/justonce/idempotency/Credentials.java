@@ -1,7 +1,9 @@
 package org.justonce.idempotency;
 
 import jakarta.servlet.http.HttpServletRequest;
+import java.security.cert.X509Certificate;
 import java.util.Collections;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
@@ -10,13 +12,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Finds the request headers that may identify a caller. Anonymous callers, who have neither a
- * tenant nor a principal, share their keys. So these headers are part of their fingerprints.
+ * Finds the headers and the TLS certificate that may identify a caller. Anonymous callers, who have
+ * neither a tenant nor a principal, share their keys. So these are part of their fingerprints.
  */
 final class Credentials {
 
   private static final Pattern HEADER_NAME =
       Pattern.compile("(?i)(?!:).*(auth|cookie|key|secret|session|token|user$).*");
+
+  private static final String CERTIFICATE_CHAIN = "jakarta.servlet.request.X509Certificate";
 
   private Credentials() {}
 
@@ -35,6 +39,10 @@ final class Credentials {
             name ->
                 headers.put(
                     name.toLowerCase(Locale.ROOT), Collections.list(request.getHeaders(name))));
+    if (request.getAttribute(CERTIFICATE_CHAIN) instanceof X509Certificate[] chain
+        && chain.length > 0) {
+      headers.put(":certificate", List.of(HexFormat.of().formatHex(chain[0].getSignature())));
+    }
     return headers;
   }
 }
