@@ -87,7 +87,7 @@ class TransportCheck {
 
   private static void requireWhatReceivedHeadUses(ServerClasses server)
       throws ReflectiveOperationException {
-    server
+    var _ = server
         .load(HTTP, "http.dispatcher.internal.channel.HttpRequestImpl")
         .getDeclaredField("message");
     Class<?> message = server.load(HTTP, "http.channel.internal.HttpRequestMessageImpl");
