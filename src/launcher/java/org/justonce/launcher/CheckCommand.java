@@ -12,8 +12,7 @@ final class CheckCommand {
   /** Returns 0 if nothing failed, 78 for the settings that give a start that status, and else 1. */
   static int run(Settings settings, ClassLoader war, CheckReport report) {
     SettingRules.unknownVariables(settings)
-        .forEach(
-            name -> report.warn("settings", name + " is unknown and ignored. Check its spelling"));
+        .forEach(name -> report.warn("settings", name + " is unknown and ignored"));
     boolean hasWrongSettings = StartCheck.report(settings, report);
     for (Check check : ServiceLoader.load(Check.class, war)) {
       try {

@@ -34,11 +34,11 @@ final class SettingRules {
         : setting.validate(variable, value);
   }
 
-  /**
-   * Returns the variables that name no setting, and are probably misspelt. They do not prevent a
-   * start, since Kubernetes defines {@code JUSTONCE_*} variables for a service named justonce.
-   */
+  /** Returns the variables that neither name a setting nor resemble one, such as a script's. */
   static List<String> unknownVariables(Settings settings) {
-    return settings.variables().keySet().stream().filter(variable -> !isKnown(variable)).toList();
+    return settings.variables().keySet().stream()
+        .filter(variable -> !isKnown(variable))
+        .filter(variable -> settings.errors().stream().noneMatch(e -> e.startsWith(variable + " ")))
+        .toList();
   }
 }

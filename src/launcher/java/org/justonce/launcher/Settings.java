@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.justonce.setting.CheckSettings;
+import org.justonce.setting.NearMisses;
 
 /**
  * The operator's settings, and the values derived from them. Methods take a setting's name without
@@ -30,6 +31,9 @@ final class Settings {
 
   private final Map<String, String> byVariable = new TreeMap<>();
 
+  /** All other variables and properties, in which the prefix itself may be misspelt. */
+  private final Map<String, String> withoutPrefix = new TreeMap<>();
+
   private final List<String> errors = new ArrayList<>();
 
   private Settings() {}
@@ -37,12 +41,19 @@ final class Settings {
   /** System properties such as {@code -Djustonce.http.port=} win over the environment. */
   static Settings of(Map<String, String> environment, Properties systemProperties) {
     Settings settings = new Settings();
-    environment.forEach(settings::putIfSetting);
+    environment.forEach(settings::put);
     systemProperties
         .stringPropertyNames()
-        .forEach(name -> settings.putIfSetting(name, systemProperties.getProperty(name)));
+        .forEach(name -> settings.put(name, systemProperties.getProperty(name)));
     List.copyOf(settings.byVariable.keySet()).forEach(settings::readIfFile);
+    settings.findNearMisses();
     return settings;
+  }
+
+  private void findNearMisses() {
+    CheckSettings all = new CheckSettings(new TreeMap<>(withoutPrefix));
+    all.variables().putAll(byVariable);
+    errors.addAll(NearMisses.among(all.variables().keySet(), all::find));
   }
 
   /** Resolves a variable such as {@code JUSTONCE_DB_PASSWORD_FILE} to the content of its file. */
@@ -64,7 +75,7 @@ final class Settings {
     }
   }
 
-  /** The errors from reading the files that {@code _FILE} variables name. */
+  /** The errors in names, and from reading the files that {@code _FILE} variables name. */
   List<String> errors() {
     return errors;
   }
@@ -75,9 +86,11 @@ final class Settings {
         get("http.drain").orElse(databaseKind().equals("derby") ? "PT0S" : "PT5S"));
   }
 
-  private void putIfSetting(String name, String value) {
-    if (isSetting(name) && (!value.isBlank() || MAY_BE_EMPTY.equals(toVariableName(name)))) {
-      byVariable.put(toVariableName(name), value);
+  private void put(String name, String value) {
+    String variable = toVariableName(name);
+    if ((!value.isBlank() || MAY_BE_EMPTY.equals(variable))
+        && !NearMisses.isOfKubernetes(variable, value)) {
+      (isSetting(name) ? byVariable : withoutPrefix).put(variable, value);
     }
   }
 

@@ -17,12 +17,14 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.justonce.setting.NearMisses;
 import org.justonce.setting.Setting;
 
 /**
  * Produces the values for {@link Configured}. On first use, at startup, this bean validates all
  * injected settings and reports every invalid one. That includes the libraries' numbers and
- * durations, for which Payara would silently inject the default, and settings that were removed.
+ * durations, for which Payara would silently inject the default, removed settings, and misspelt
+ * names.
  */
 @ApplicationScoped
 class ConfiguredValues {
@@ -45,6 +47,7 @@ class ConfiguredValues {
   void check() {
     Set<String> errors =
         new TreeSet<>(Setting.removedAmong(config.getPropertyNames(), this::rawValue));
+    errors.addAll(NearMisses.among(config.getPropertyNames(), this::rawValue));
     beans.getBeans(Object.class, Any.Literal.INSTANCE).stream()
         .flatMap(bean -> bean.getInjectionPoints().stream())
         .forEach(point -> validate(point).ifPresent(errors::add));

@@ -113,8 +113,13 @@ class SettingsCheckCommandTest {
   }
 
   @Test
-  void aMisspeltVariableIsOnlyAWarning() {
-    assertThat(check("db.hots", "a").passed()).contains("warning  settings: JUSTONCE_DB_HOTS");
+  void aMisspeltVariableFailsAndAnyOtherIsAWarning() {
+    CheckRun run = check("db.hots", "a", "url", "a");
+
+    assertThat(run.failure()).contains("JUSTONCE_DB_HOTS", "did you mean JUSTONCE_DB_HOST?");
+    assertThat(run.status()).isEqualTo(78);
+    assertThat(run.lines("warning"))
+        .containsExactly("settings: JUSTONCE_URL is unknown and ignored");
   }
 
   @Test

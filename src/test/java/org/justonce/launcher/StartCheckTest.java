@@ -203,8 +203,25 @@ class StartCheckTest {
   }
 
   @Test
-  void aMisspeltSettingIsReported() {
-    assertThat(SettingRules.unknownVariables(settings("db.hots", "a", "db.host", "a")))
-        .containsExactly("JUSTONCE_DB_HOTS");
+  void aMisspeltVariableOrPropertyStopsTheStart() {
+    assertThatStartFailure("approval.threshold", "500 EUR")
+        .hasMessageContaining("did you mean JUSTONCE_APPROVAL_THRESHOLDS?");
+    assertThatStartFailure("secret.keys.file", "keys.txt")
+        .hasMessageContaining("did you mean JUSTONCE_SECRETS_KEYS_FILE?");
+    Properties properties = new Properties(System.getProperties());
+    properties.setProperty("justone.db.host", "a");
+    assertThat(SettingRules.errors(Settings.of(Map.of(), properties)))
+        .containsExactly(
+            "JUSTONE_DB_HOST is no setting (did you mean JUSTONCE_DB_HOST?): correct or remove it");
+  }
+
+  @Test
+  void theVariablesOfKubernetesServicesAreNoSettings() {
+    String address = "tcp://10.0.0.1:1";
+    Settings settings =
+        settings("port", address, "db.port", address, "http.port", address, "db.service.host", "a");
+
+    assertThat(SettingRules.errors(settings)).isEmpty();
+    assertThat(settings.variables()).isEmpty();
   }
 }

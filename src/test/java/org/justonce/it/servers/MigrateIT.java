@@ -119,8 +119,10 @@ class MigrateIT {
     SchemaMigration.migrate(database.dataSource(), false);
     Map<String, String> misspeltEnvironment = PackagedServer.environmentFor(database);
     misspeltEnvironment.put("JUSTONCE_DB_USRE", "postgres");
-    assertThat(runJar(1, misspeltEnvironment, "migrate"))
-        .contains("JUSTONCE_DB_USRE", "permission denied for table")
+    assertThat(runJar(78, misspeltEnvironment, "migrate"))
+        .contains("JUSTONCE_DB_USRE", "did you mean JUSTONCE_DB_USER?");
+    assertThat(runJar(1, PackagedServer.environmentFor(database), "migrate"))
+        .contains("permission denied for table")
         .doesNotContain("\tat ");
   }
 
