@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Packs the resource adapter, the executable jar and the files for other servers. pom.xml calls it. -->
+<!-- Packs the resource adapter, the database driver's socket factory, the executable jar and the files for other servers. pom.xml calls it. -->
 <project name="servers">
 
   <property name="out" value="${project.build.directory}"/>
@@ -10,6 +10,8 @@
   <target name="parts">
     <zip destfile="${liberty-config}/artemis-rar/adapter.jar" basedir="${project.build.outputDirectory}"
          includes="org/justonce/adapter/**"/>
+    <zip destfile="${liberty-config}/lib/jdbc/postgresql-sockets.jar" basedir="${project.build.outputDirectory}"
+         includes="org/justonce/driver/**"/>
     <!-- the executable jar must also contain the Liberty features of optional parts -->
     <copy todir="${liberty-config}-packaged"><fileset dir="${liberty-config}"/></copy>
     <copy todir="${liberty-config}-packaged/configDropins/defaults"
@@ -23,6 +25,7 @@
   <target name="other-servers">
     <copy todir="${out}/servers"><fileset dir="src/servers"/></copy>
     <copy file="${org.postgresql:postgresql:jar}" tofile="${out}/servers/postgresql.jar" overwrite="true"/>
+    <copy file="${liberty-config}/lib/jdbc/postgresql-sockets.jar" todir="${out}/servers" overwrite="true"/>
     <copy file="${org.eclipse.persistence:eclipselink:jar}" tofile="${out}/servers/eclipselink.jar" overwrite="true"/>
     <zip destfile="${out}/servers/artemis.rar" compress="false">
       <fileset dir="${liberty-config}/artemis-rar"/>

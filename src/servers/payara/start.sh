@@ -26,5 +26,6 @@ exec "$java" -Xmx1g -Duser.timezone=UTC -Djavax.net.ssl.trustStore="$cacerts" \
   --enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow \
   -Dpayara.scripts="$here" -Dpayara.war="$home/justonce.war" ${JAVA_OPTS:-} \
   -jar "$home/payara-micro.jar" --rootdir "$runtime" --nohazelcast --disablephonehome --shutdowngrace 30000 \
-  --port "${JUSTONCE_HTTP_PORT:-9080}" --addlibs "$here/../postgresql.jar" --logproperties "$here/logging.properties" \
+  --port "${JUSTONCE_HTTP_PORT:-9080}" --addlibs "$here/../postgresql.jar:$here/../postgresql-sockets.jar" \
+  --logproperties "$here/logging.properties" \
   --prebootcommandfile "$here/before-boot.asadmin" --postdeploycommandfile "$here/after-boot.asadmin"

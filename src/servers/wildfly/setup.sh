@@ -10,7 +10,7 @@ configuration=$home/standalone/configuration
 
 driver=$home/modules/org/justonce/postgresql/main
 mkdir -p "$driver"
-cp "$here/../postgresql.jar" "$driver"
+cp "$here/../postgresql.jar" "$here/../postgresql-sockets.jar" "$driver"
 cp "$here/postgresql-module.xml" "$driver/module.xml"
 
 # WildFly's own module has the adapter for EclipseLink, but not EclipseLink

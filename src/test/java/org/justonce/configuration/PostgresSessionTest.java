@@ -2,6 +2,7 @@ package org.justonce.configuration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -11,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.justonce.platform.OnPostgres;
 
-/** Tests the SQL that liberty/db-postgres.xml runs on each new connection. */
+/** Tests the SQL that the servers run on each new connection. */
 @OnPostgres
 class PostgresSessionTest {
 
@@ -42,6 +43,22 @@ class PostgresSessionTest {
       assertThat(show(session, "lock_timeout")).isEqualTo(setting);
       assertThat(show(session, "idle_in_transaction_session_timeout")).isEqualTo(setting);
       assertThat(show(session, "timezone")).isEqualTo("UTC");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"off, on", "local, on", "remote_write, on", "on, on", "remote_apply, remote_apply"})
+  void eachServerCommitsDurablyAndKeepsAStrongerValue(
+      String configured, String used, DataSource dataSource) throws IOException, SQLException {
+    for (ServerDatabase server : ServerDatabase.values()) {
+      try (Connection connection = dataSource.getConnection();
+          Statement session = connection.createStatement()) {
+        session.execute("SET synchronous_commit = " + configured);
+        for (String sql : server.sessionSql()) {
+          session.execute(sql);
+        }
+        assertThat(show(session, "synchronous_commit")).as("%s", server).isEqualTo(used);
+      }
     }
   }
 

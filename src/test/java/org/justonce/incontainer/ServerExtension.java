@@ -17,6 +17,7 @@ import org.jboss.arquillian.core.spi.LoadableExtension;
 import org.jboss.arquillian.test.spi.event.suite.AfterSuite;
 import org.justonce.it.rig.BuildOutput;
 import org.justonce.it.rig.ClassArchive;
+import org.justonce.it.rig.Postgres;
 import org.justonce.it.rig.ServerFolder;
 import org.justonce.it.rig.ServerStarts;
 
@@ -104,7 +105,7 @@ public class ServerExtension implements LoadableExtension {
     }
 
     private int startPostgres() throws IOException {
-      postgres = EmbeddedPostgres.builder().setPGStartupWait(Duration.ofMinutes(1)).start();
+      postgres = Postgres.durable().setPGStartupWait(Duration.ofMinutes(1)).start();
       return postgres.getPort();
     }
 

@@ -35,7 +35,7 @@ final class Laboratory implements AutoCloseable {
   private final List<BrokerProcess> brokers = new ArrayList<>();
 
   Laboratory() {
-    this.postgres = Postgres.startDurable();
+    this.postgres = Postgres.start();
   }
 
   PostgresDatabase createDatabase(String name) {
@@ -134,8 +134,7 @@ final class Laboratory implements AutoCloseable {
             setup
                 .withJvmOptions(options)
                 .with("justonce.order.reservation", RESERVATION)
-                .without("justonce.order.expiry-interval")
-                .without("justonce.order.history-purge-interval"));
+                .without("justonce.order.expiry-interval"));
     servers.push(server);
     return server;
   }

@@ -22,9 +22,11 @@ public final class DatabaseCheck implements Check {
 
   private static final String SUBJECT = "database";
 
+  private static final String HOST_TIMEOUT =
+      "&connectTimeout=2&socketFactory=org.justonce.driver.HostTimeoutSocketFactory";
+
   /** As in liberty/db-postgres.xml, but with less patience for a statement. */
-  private static final String TIMEOUTS =
-      "&connectTimeout=2&sslResponseTimeout=2000&loginTimeout=10&socketTimeout=5";
+  private static final String TIMEOUTS = "&loginTimeout=10&socketTimeout=5";
 
   /**
    * The second column is the condition under which liberty/db-postgres.xml rejects a connection.
@@ -32,8 +34,7 @@ public final class DatabaseCheck implements Check {
   private static final String HOST_STATE =
       """
       SELECT current_setting('transaction_read_only') = 'on', current_setting('synchronous_standby_names', true) != ''
-        AND current_setting('synchronous_commit') NOT IN ('off', 'local') AND NOT EXISTS (SELECT FROM pg_stat_replication),
-        pg_postmaster_start_time()""";
+        AND NOT EXISTS (SELECT FROM pg_stat_replication), pg_postmaster_start_time()""";
 
   @Override
   public void run(CheckSettings settings, CheckReport report) {
@@ -111,6 +112,12 @@ public final class DatabaseCheck implements Check {
               SessionCheck.verify(primary);
               return "the encoding is UTF-8, and each connection keeps its session";
             });
+    report.test(
+        "commits",
+        () -> {
+          FsyncCheck.verify(primary);
+          return "they are durable";
+        });
     if (isUsable && new SchemaCheck(new Catalog(primary), report).run()) {
       report.databasePassed(primary);
     }
@@ -147,7 +154,7 @@ public final class DatabaseCheck implements Check {
   /** Connects as liberty/db-postgres.xml does. Each of the parameters begins with an ampersand. */
   static DataSource dataSource(CheckSettings settings, String hosts, String parameters) {
     String url =
-        "jdbc:postgresql://%s/%s?ApplicationName=justonce&sslmode=%s%s%s"
+        "jdbc:postgresql://%s/%s?ApplicationName=justonce&sslmode=%s%s%s%s"
             .formatted(
                 hosts,
                 URLEncoder.encode(settings.get(Setting.DB_NAME), StandardCharsets.UTF_8),
@@ -156,6 +163,7 @@ public final class DatabaseCheck implements Check {
                     .find(Setting.DB_SSL_ROOT_CERT.key())
                     .map(file -> "&sslrootcert=" + URLEncoder.encode(file, StandardCharsets.UTF_8))
                     .orElse(""),
+                HOST_TIMEOUT,
                 parameters);
     return Flyway.configure()
         .dataSource(url, settings.get(Setting.DB_USER), settings.get(Setting.DB_PASSWORD))

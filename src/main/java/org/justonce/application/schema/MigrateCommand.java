@@ -24,6 +24,10 @@ public final class MigrateCommand {
   private static final String INSERT_HISTORY_ROW =
       "INSERT INTO schema_history VALUES (%d, '%s', '%s', 'SQL', '%s', %d, current_user, now(), 0, TRUE);";
 
+  /** As liberty/db-postgres.xml does on each connection. */
+  private static final String COMMIT_DURABLY =
+      "SELECT set_config('synchronous_commit', CASE current_setting('synchronous_commit') WHEN 'remote_apply' THEN 'remote_apply' ELSE 'on' END, false)";
+
   /** Longer than the lock wait of a migration at startup, since psql does not retry. */
   private static final int LOCK_WAIT_MS = 1000;
 
@@ -37,7 +41,7 @@ public final class MigrateCommand {
             settings, DatabaseCheck.hosts(settings), "&targetServerType=primary");
 
     SessionCheck.verify(dataSource);
-    Flyway flyway = SchemaMigration.schema(dataSource);
+    Flyway flyway = SchemaMigration.configure(dataSource).initSql(COMMIT_DURABLY).load();
     if (printsSql) {
       return sql(flyway);
     }
@@ -58,6 +62,8 @@ public final class MigrateCommand {
     StringBuilder sql =
         new StringBuilder(
             "-- For psql: no migration may follow one that has failed.\n\\set ON_ERROR_STOP on\nSET timezone = 'UTC';\n"
+                + COMMIT_DURABLY
+                + ";\n"
                 + MigrationScript.DISABLE_TIMEOUTS
                 + ";\n"
                 + CREATE_HISTORY);

@@ -22,8 +22,7 @@ public record Replication(
   private static final SqlQuery<Replication> STATE =
       new SqlQuery<>(
           """
-          SELECT current_setting('synchronous_standby_names', true) <> ''
-              AND current_setting('synchronous_commit') NOT IN ('off', 'local'),
+          SELECT current_setting('synchronous_standby_names', true) <> '',
             EXISTS (SELECT FROM pg_stat_replication),
             EXISTS (SELECT FROM pg_stat_replication r JOIN pg_stat_activity a USING (pid)
               WHERE a.datid IS NULL AND r.application_name NOT IN ('pg_basebackup', 'pg_receivewal')),

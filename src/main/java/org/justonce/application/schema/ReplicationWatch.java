@@ -66,7 +66,7 @@ public class ReplicationWatch {
       switch (lastLoggedState) {
         case ASYNCHRONOUS ->
             LOG.warn(
-                "The database's standbys are asynchronous: a failover can lose confirmed orders and payments. Set synchronous_standby_names, and leave synchronous_commit on. If they are read replicas that are never promoted, set justonce.db.async-standbys=read-replicas");
+                "The database's standbys are asynchronous: a failover can lose confirmed orders and payments. Set synchronous_standby_names. If they are read replicas that are never promoted, set justonce.db.async-standbys=read-replicas");
         case WAITING_FOR_STANDBY ->
             LOG.warn(
                 "The database confirms no commit: it waits for a synchronous standby. Start a standby, or correct synchronous_standby_names");

@@ -23,6 +23,7 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.MigrationInfo;
 import org.flywaydb.core.api.MigrationVersion;
+import org.flywaydb.core.api.configuration.FluentConfiguration;
 import org.justonce.application.LoopbackListeners;
 import org.justonce.platform.Database;
 import org.justonce.platform.Log;
@@ -178,7 +179,11 @@ public class SchemaMigration {
   }
 
   static Flyway schema(DataSource dataSource) {
-    return SchemaUpgrade.configure(dataSource, "classpath:sql/migration", HISTORY).load();
+    return configure(dataSource).load();
+  }
+
+  static FluentConfiguration configure(DataSource dataSource) {
+    return SchemaUpgrade.configure(dataSource, "classpath:sql/migration", HISTORY);
   }
 
   private static Flyway developmentData(DataSource dataSource) {

@@ -88,6 +88,12 @@ class StandbyIT {
     assertThat(Metrics.of(app).value(ASYNCHRONOUS_METRIC)).isZero();
 
     setOnPrimary("synchronous_commit", "local");
+    await().until(() -> primary.rows().run("SHOW synchronous_commit").contains("local"));
+    standby.stop();
+    awaitHealth(503, "waiting-for-standby");
+    standby.restart();
+
+    setOnPrimary("synchronous_standby_names", "");
     awaitHealth(200, "asynchronous");
 
     standby.stop();

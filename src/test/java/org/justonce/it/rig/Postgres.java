@@ -17,38 +17,32 @@ public final class Postgres implements AutoCloseable {
     this.server = server;
   }
 
-  /** Starts a server without fsync, which is enough for tests that never kill the database. */
-  static Postgres start() {
-    return start(StatementLog.switchOn(EmbeddedPostgres.builder()));
-  }
-
-  /** Starts a server with durable commits, which EmbeddedPostgres turns off by default. */
-  public static Postgres startDurable() {
+  /** Starts a server that can log its statements. */
+  public static Postgres start() {
     return start(StatementLog.switchOn(durable()));
   }
 
-  /** Starts a durable server without a statement log, whose folder the build makes later. */
+  /** Starts a server without a statement log, whose folder the build makes later. */
   public static Postgres startForUnitTest() {
     return start(durable());
   }
 
   /** Starts a server that counts the data blocks (pages) that each statement reads. */
   public static Postgres startCountingPages() {
-    return start(
-        EmbeddedPostgres.builder()
-            .setServerConfig("shared_preload_libraries", "pg_stat_statements"));
+    return start(durable().setServerConfig("shared_preload_libraries", "pg_stat_statements"));
   }
 
   /** Starts a server that offers TLS but does not require it. */
   public static Postgres startWithTls(TestCertificate certificate) {
     return start(
-        EmbeddedPostgres.builder()
+        durable()
             .setServerConfig("ssl", "on")
             .setServerConfig("ssl_cert_file", certificate.certificate().toString())
             .setServerConfig("ssl_key_file", certificate.key().toString()));
   }
 
-  private static EmbeddedPostgres.Builder durable() {
+  /** Restores the defaults of PostgreSQL, which EmbeddedPostgres turns off. */
+  public static EmbeddedPostgres.Builder durable() {
     return EmbeddedPostgres.builder()
         .setServerConfig("fsync", "on")
         .setServerConfig("synchronous_commit", "on");

@@ -9,7 +9,7 @@ public final class ProductSources {
 
   /** The packages that are not in the WAR. Each has a folder of the same name under src. */
   public static final List<String> OUTSIDE_WAR =
-      List.of("adapter", "client", "demo", "launcher", "library");
+      List.of("adapter", "client", "demo", "driver", "launcher", "library");
 
   public static final List<Path> JAVA_FOLDERS =
       Stream.concat(Stream.of("main"), OUTSIDE_WAR.stream())

@@ -22,6 +22,7 @@ import org.justonce.it.rig.Manual;
 import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.PaymentQueue;
 import org.justonce.it.rig.Ports;
+import org.justonce.it.rig.Postgres;
 import org.justonce.it.rig.ProcessEnd;
 import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.Settlement;
@@ -48,7 +49,7 @@ class ComposeIT {
     ComposeFile compose = new ComposeFile(project);
     assertThat(ports.keySet()).noneMatch(service -> isHealthy(compose, service));
     try (EmbeddedPostgres postgres =
-        EmbeddedPostgres.builder()
+        Postgres.durable()
             .setPort(ports.get("postgres"))
             .setPGStartupWait(AppServer.START)
             .start()) {
