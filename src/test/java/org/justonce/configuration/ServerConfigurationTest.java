@@ -51,9 +51,19 @@ class ServerConfigurationTest {
   }
 
   @Test
+  void thePortsStayClosedDuringAnyStartAndGive503WithoutTheApplication() {
+    assertThat(
+            XmlFile.ofServer("application.xml")
+                .only("applicationManager")
+                .getAttribute("startTimeout"))
+        .matches("[1-9][0-9]{3,}d");
+    assertThat(XmlFile.ofServer("plugin-cfg.xml").only("Uri").getAttribute("Name")).isEqualTo("/*");
+  }
+
+  @Test
   void everyFileIsIncludedAndEveryIncludeIsThere() {
     Set<String> files = files().map(XmlFile::name).collect(Collectors.toCollection(TreeSet::new));
-    Set<String> included = new TreeSet<>(Set.of("server.xml"));
+    Set<String> included = new TreeSet<>(Set.of("server.xml", "plugin-cfg.xml"));
     for (Element include : files().flatMap(file -> file.elements("include").stream()).toList()) {
       Pattern location =
           Pattern.compile(
@@ -319,7 +329,7 @@ class ServerConfigurationTest {
   @Test
   void aBusyMachineHasTimeForALoginToPostgresAfterTwoFrozenHosts() {
     Element properties = XmlFile.ofServer("db-postgres.xml").only("properties");
-    int frozenMs = Integer.parseInt(properties.getAttribute("sslResponseTimeout"));
+    int frozenMs = Integer.parseInt(properties.getAttribute("connectTimeout")) * 1000;
     int loginMs = Integer.parseInt(properties.getAttribute("loginTimeout")) * 1000;
     assertThat(loginMs - 2 * frozenMs).isGreaterThanOrEqualTo(5000);
   }

@@ -187,16 +187,6 @@ final class CampaignSender {
     return response.statusCode() < 500
         && !RETRYABLE_STATUSES.contains(response.statusCode())
         && !(response.statusCode() == 409
-            && new String(response.body(), UTF_8).contains("idempotency-request-in-progress"))
-        && !(response.statusCode() == 404 && lacksProblemBody(response));
-  }
-
-  /** A 404 without a problem body means that the server is up but the application is not. */
-  private static boolean lacksProblemBody(HttpResponse<byte[]> response) {
-    return !response
-        .headers()
-        .firstValue("Content-Type")
-        .orElse("")
-        .startsWith("application/problem+json");
+            && new String(response.body(), UTF_8).contains("idempotency-request-in-progress"));
   }
 }

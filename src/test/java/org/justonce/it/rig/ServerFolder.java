@@ -83,7 +83,6 @@ public final class ServerFolder implements ServerHome {
     for (String shared : List.of("lib", "artemis-rar")) {
       Files.createSymbolicLink(config.resolve(shared), template.resolve(shared).toAbsolutePath());
     }
-    allowASlowStart(config.resolve("application.xml"));
     setup.application().deployTo(config);
     Files.writeString(
         config.resolve("bootstrap.properties"),
@@ -97,12 +96,6 @@ public final class ServerFolder implements ServerHome {
     Files.writeString(
         config.resolve("jvm.options"),
         options.strip() + "\n" + String.join("\n", setup.jvm()) + "\n");
-  }
-
-  /** The server waits as long as the tests do; it would warn of a busy machine otherwise. */
-  private static void allowASlowStart(Path file) throws IOException {
-    String limit = "startTimeout=\"" + AppServer.START.toSeconds() + "s\"";
-    Files.writeString(file, Files.readString(file).replaceFirst("startTimeout=\"\\w+\"", limit));
   }
 
   @Override

@@ -19,9 +19,11 @@ import java.util.stream.Stream;
 public record TestedApplication(
     Path war, String fileName, List<Path> configuration, String guardedPath) {
 
+  private static final String PRODUCT = "justonce.war";
+
   /** The product, or a test archive made of it. */
   static TestedApplication justonce(Path war) {
-    return new TestedApplication(war, "justonce.war", List.of(), Api.ORDERS);
+    return new TestedApplication(war, PRODUCT, List.of(), Api.ORDERS);
   }
 
   /** An application of its own, with all files of the folder. */
@@ -36,6 +38,10 @@ public record TestedApplication(
 
   void deployTo(Path server) throws IOException {
     Files.copy(war, server.resolve("apps").resolve(fileName), StandardCopyOption.COPY_ATTRIBUTES);
+    if (!fileName.equals(PRODUCT)) {
+      // A host of the library has no such file.
+      Files.delete(server.resolve("plugin-cfg.xml"));
+    }
     for (Path file : configuration) {
       Files.copy(file, server.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
     }

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.justonce.it.rig.AppServer;
 import org.justonce.it.rig.OwnServers;
+import org.justonce.it.rig.Ports;
 import org.justonce.it.rig.ServerKind;
 import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.TestArchive;
@@ -19,16 +20,14 @@ import org.justonce.it.rig.TestBed;
 class PayaraSettingsIT {
 
   @Test
-  void malformedSettingsAreLoggedAndLeaveTheServerUnhealthy(TestBed bed) {
+  void malformedSettingsAreLoggedAndLeaveThePortClosed(TestBed bed) {
     ServerSetup setup =
         ServerSetup.derby("payara-settings", TestArchive.product())
             .with("justonce.order.reservation", "30m")
             .with("justonce.outbox.batch", "many");
     try (AppServer server = bed.launch(setup, ServerKind.PAYARA)) {
       await().atMost(AppServer.START).until(() -> server.log().contains(" ready in "));
-      assertThat(server.isServing()).isFalse();
-      assertThat(server.status("/health/ready")).isEqualTo(503);
-      assertThat(server.status("/health/live")).isEqualTo(503);
+      assertThat(Ports.isFree(setup.httpPort())).as("the port is closed").isTrue();
       assertThat(server.log())
           .contains("justonce.order.reservation is '30m', but must be an ISO 8601 duration")
           .contains("justonce.outbox.batch is 'many', but must be a whole number");

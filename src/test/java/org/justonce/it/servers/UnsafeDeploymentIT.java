@@ -150,7 +150,7 @@ class UnsafeDeploymentIT {
     assertThat(server.isServing()).isFalse();
     assertThat(server.status("/health/ready")).isEqualTo(503);
     for (String path : List.of(Api.ORDERS, "/problems/")) {
-      await(path).until(() -> List.of(404, 503).contains(server.status(path)));
+      await(path).until(() -> server.status(path) == 503);
     }
     int brokerPort = URI.create(server.setup().brokerUrl()).getPort();
     await("the broker port is closed").until(() -> Ports.isFree(brokerPort));
