@@ -99,6 +99,7 @@
     <liberty.bootstrap.justonce.data.dir>${project.basedir}/.data</liberty.bootstrap.justonce.data.dir>
     <liberty.bootstrap.adapter.location>${project.basedir}/.mvn/artemis.rar</liberty.bootstrap.adapter.location>
     <liberty.bootstrap.adapter.classes>${project.build.outputDirectory}</liberty.bootstrap.adapter.classes>
+    <liberty.bootstrap.driver.classes>${project.build.outputDirectory}</liberty.bootstrap.driver.classes>
     <liberty.bootstrap.justonce.dev-data>true</liberty.bootstrap.justonce.dev-data>
     <liberty.bootstrap.justonce.broker.user>justonce</liberty.bootstrap.justonce.broker.user>
     <liberty.bootstrap.justonce.broker.password>development-only</liberty.bootstrap.justonce.broker.password>
@@ -314,6 +315,7 @@
                 <source>src/adapter/java</source>
                 <source>src/client/java</source>
                 <source>src/demo/java</source>
+                <source>src/driver/java</source>
                 <source>src/launcher/java</source>
                 <source>src/library/java</source>
               </sources>
@@ -335,7 +337,7 @@
         </configuration>
         <executions>
           <!-- liberty:run takes this execution. It runs no phase, so src/main is its only source folder,
-               but the server also needs the resource adapter. Only a forked compiler accepts files as arguments -->
+               but the server also needs the resource adapter and the socket factory. Only a forked compiler accepts files as arguments -->
           <execution>
             <id>development-server</id>
             <phase>none</phase>
@@ -349,6 +351,7 @@
                 <arg>src/adapter/java/org/justonce/adapter/ConfiguredConnectors.java</arg>
                 <arg>src/adapter/java/org/justonce/adapter/MessageSizeLimit.java</arg>
                 <arg>src/adapter/java/org/justonce/adapter/PairAdapter.java</arg>
+                <arg>src/driver/java/org/justonce/driver/HostTimeoutSocketFactory.java</arg>
               </compilerArgs>
             </configuration>
           </execution>
@@ -375,7 +378,7 @@
           <failOnMissingWebXml>true</failOnMissingWebXml>
           <!-- keeps stale files of an earlier build out of the WAR -->
           <outdatedCheckPath>/</outdatedCheckPath>
-          <packagingExcludes>WEB-INF/classes/org/justonce/adapter/**,WEB-INF/classes/org/justonce/demo/**,WEB-INF/classes/org/justonce/launcher/**,WEB-INF/classes/org/justonce/library/**,WEB-INF/classes/org/justonce/client/**</packagingExcludes>
+          <packagingExcludes>WEB-INF/classes/org/justonce/adapter/**,WEB-INF/classes/org/justonce/demo/**,WEB-INF/classes/org/justonce/driver/**,WEB-INF/classes/org/justonce/launcher/**,WEB-INF/classes/org/justonce/library/**,WEB-INF/classes/org/justonce/client/**</packagingExcludes>
         </configuration>
       </plugin>
       <!-- the Liberty plugin logs three lines for each jar that it copies. liberty:run runs no phase, and so keeps its log -->

@@ -1,5 +1,6 @@
 package org.justonce.it.rig;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,8 +84,7 @@ public record ServerSetup(
             Optional.empty(),
             Optional.empty())
         .with("justonce.login.max-failures", "1000000")
-        .with("justonce.order.expiry-interval", "PT0.2S")
-        .with("justonce.order.history-purge-interval", "PT1S");
+        .with("justonce.order.expiry-interval", "PT0.2S");
   }
 
   /** As {@link #derby}, on a database of PostgreSQL. */
@@ -101,6 +101,20 @@ public record ServerSetup(
         .with("justonce.db.name", database.name())
         .with("justonce.db.user", PostgresDatabase.USER)
         .with("justonce.db.password", PostgresDatabase.PASSWORD);
+  }
+
+  /**
+   * The same with the defaults that {@link #derby} replaces, and the shipped options of the JVM.
+   */
+  public ServerSetup withShippedValues() {
+    List<String> options =
+        UncheckedIo.get(() -> Files.readAllLines(Path.of("liberty/jvm.options")));
+    return without("justonce.broker.redelivery-delay")
+        .without("justonce.broker.redelivery-multiplier")
+        .without("justonce.broker.max-delivery-attempts")
+        .without("justonce.login.max-failures")
+        .without("justonce.order.expiry-interval")
+        .withJvmOptions(options.stream().filter(option -> option.startsWith("-Xmx")).toList());
   }
 
   /** The same with a broker that gives a message up soon: after {@link #FEW_ATTEMPTS}. */

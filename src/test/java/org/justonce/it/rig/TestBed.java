@@ -86,6 +86,7 @@ public final class TestBed implements AutoCloseable {
   private ServerSetup shared(ServerSetup setup) {
     return setup
         .withProviders(providerUrl())
+        .with("justonce.order.history-purge-interval", "PT1S")
         .with("justonce.idempotency.admission-wait", "PT30S")
         .with("justonce.idempotency.lease", "PT1H");
   }
