@@ -87,9 +87,10 @@ class TransportCheck {
 
   private static void requireWhatReceivedHeadUses(ServerClasses server)
       throws ReflectiveOperationException {
-    var _ = server
-        .load(HTTP, "http.dispatcher.internal.channel.HttpRequestImpl")
-        .getDeclaredField("message");
+    var _ =
+        server
+            .load(HTTP, "http.dispatcher.internal.channel.HttpRequestImpl")
+            .getDeclaredField("message");
     Class<?> message = server.load(HTTP, "http.channel.internal.HttpRequestMessageImpl");
     ReceivedHead.parserField(message, "parseIndex");
     ReceivedHead.parserField(message, "eohPosition");
