@@ -7,6 +7,7 @@ import org.justonce.platform.Log;
 import org.justonce.platform.NodeSingleton;
 import org.justonce.provider.MovementTime;
 import org.justonce.provider.PaymentProvider;
+import org.justonce.provider.PaymentProviders;
 import org.justonce.provider.ProviderOutcome;
 import org.justonce.provider.WebhookResult;
 
@@ -17,16 +18,19 @@ import org.justonce.provider.WebhookResult;
  * <p>Transaction: none is held during the call; the event is applied in a new one.
  */
 @NodeSingleton
-public record ProviderEventReceiver(PaymentDeliveries deliveries) {
+public record ProviderEventReceiver(PaymentProviders providers, PaymentDeliveries deliveries) {
 
   private static final Log LOG = Log.of(ProviderEventReceiver.class);
 
   @Inject
   public ProviderEventReceiver {}
 
-  /** See {@link PaymentDeliveries#receiveWebhook}. */
-  public DeliveryOutcome receiveWebhook(PaymentProvider provider, WebhookResult.Verified event) {
-    return deliveries.receiveWebhook(provider.name(), dated(provider, event));
+  /**
+   * See {@link PaymentDeliveries#receiveWebhook}. A provider that only sends webhooks is not asked.
+   */
+  public DeliveryOutcome receiveWebhook(String provider, WebhookResult.Verified event) {
+    return deliveries.receiveWebhook(
+        provider, providers.find(provider).map(callable -> dated(callable, event)).orElse(event));
   }
 
   /** See {@link PaymentDeliveries#receivePolledEvent}. */

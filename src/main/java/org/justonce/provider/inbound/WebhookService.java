@@ -92,7 +92,7 @@ class WebhookService {
                     new ProblemException(
                         CommonProblem.BUSY, "Too many callbacks are being processed."));
     try {
-      return receiver.receiveWebhook(providers.find(provider).orElseThrow(), callback);
+      return receiver.receiveWebhook(provider, callback);
     } catch (PaymentEventReader.Unreadable e) {
       events.recordInNewTransaction(provider, delivery, ProviderEventStore.Reason.UNREADABLE);
       throw new ProblemException(CommonProblem.MALFORMED_REQUEST, e.getMessage());

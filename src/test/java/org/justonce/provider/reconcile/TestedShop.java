@@ -175,7 +175,7 @@ public final class TestedShop implements AutoCloseable {
                 paymentRequests,
                 authorizationEvents,
                 new ProviderEventStore(container.entityManager, container.database, noOpCounts)));
-    eventReceiver = new ProviderEventReceiver(deliveries);
+    eventReceiver = new ProviderEventReceiver(providers, deliveries);
     PaymentReconciler paymentReconciler = new PaymentReconciler(eventReceiver, checkoutStore);
     Recoveries storedRecoveries =
         container.proxyOf(Recoveries.class, new Recoveries(container.database));
@@ -443,7 +443,7 @@ public final class TestedShop implements AutoCloseable {
   }
 
   public void deliver(String provider, GenericAccount.Event event) {
-    deliveries.receiveWebhook(
+    eventReceiver.receiveWebhook(
         provider, new WebhookResult.Verified(event.id(), event.body().toString(), true));
   }
 
@@ -455,7 +455,7 @@ public final class TestedShop implements AutoCloseable {
               event.toString(), SECRET, Instant.now().getEpochSecond());
       if (providers.callback(provider, name -> List.of(signature), event.toString().getBytes(UTF_8))
           instanceof WebhookResult.Verified verified) {
-        eventReceiver.receiveWebhook(providers.find(provider).orElseThrow(), verified);
+        eventReceiver.receiveWebhook(provider, verified);
       }
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException(e);
