@@ -80,7 +80,7 @@ public final class HostTimeoutSocketFactory extends SocketFactory {
     @Override
     public InputStream getInputStream() throws IOException {
       return new FilterInputStream(super.getInputStream()) {
-        /** The driver and TLS read only into buffers. */
+        // The driver and TLS read only into buffers.
         @Override
         public int read(byte[] buffer, int offset, int length) throws IOException {
           if (hasResponded) {
