@@ -17,7 +17,7 @@ import org.justonce.payment.reversal.PaymentReversalFact.Change;
 /** Tests an operator's use of a payment of which some has gone back already. */
 class ReversedPaymentsTest extends MoneyFixture {
 
-  private enum Route {
+  enum Route {
     APPLY,
     MOVE,
     SPLIT,
