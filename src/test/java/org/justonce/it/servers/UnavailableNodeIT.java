@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -72,7 +73,7 @@ class UnavailableNodeIT {
   @ParameterizedTest
   @EnumSource
   void aMisspeltSettingFailsTheStartWithoutA404(ServerKind kind, TestBed bed) {
-    String name = "misspelt_" + kind.ordinal();
+    String name = "misspelt_" + kind.name().toLowerCase(Locale.ROOT);
     ServerSetup setup =
         setup(name, bed.postgres().create(name)).with("justonce.approval.threshold", "500 EUR");
     try (AppServer server = bed.launch(setup, kind)) {
@@ -86,7 +87,7 @@ class UnavailableNodeIT {
   @ParameterizedTest
   @EnumSource
   void aNodeStartsAndStopsWithoutA404(ServerKind kind, TestBed bed) {
-    String name = "stopping_" + kind.ordinal();
+    String name = "stopping_" + kind.name().toLowerCase(Locale.ROOT);
     try (AppServer server = bed.launch(setup(name, bed.postgres().create(name)), kind)) {
       assertThat(statusesDuring(server, server::awaitReady)).contains(401).doesNotContain(404);
       // WildFly removes its host just before it closes its port, and has no setting for that 404.
