@@ -5,6 +5,7 @@ import jakarta.ws.rs.container.ContainerResponseContext;
 import java.time.Duration;
 import java.util.Optional;
 import org.justonce.platform.FairQueue;
+import org.justonce.platform.Problem;
 
 /**
  * One call of a protected operation on this node: what it holds, and how far it is. Used by the
@@ -112,7 +113,17 @@ final class ProtectedCall {
 
   /** Whether the call's transaction may commit with a response of this status. */
   boolean commits(int status) {
-    return keepsWork ? status < 500 : ProtectedCalls.isStored(status);
+    return keepsWork ? status < 500 : ProtectedCalls.isStored(status) && !isKeyOfAnotherRequest();
+  }
+
+  /**
+   * An operation may know a key for longer than its record lasts. If its rejection of another
+   * request were stored, the key's own request would be rejected, and told to take a new key.
+   */
+  private boolean isKeyOfAnotherRequest() {
+    return ofOperation != null
+        && ofOperation.entity() instanceof Problem problem
+        && problem.type() == IdempotencyProblem.KEY_REUSED;
   }
 
   /** Whether a response with this status is the result of the call. */

@@ -24,6 +24,7 @@ import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
+import org.justonce.refund.RefundKey;
 
 /** Tests on each database the refunds that are requested through the API. */
 abstract class RefundsContract {
@@ -163,6 +164,23 @@ abstract class RefundsContract {
     assertThat(retry.assertStatus(200).json().getString("id")).isEqualTo(first);
     awaitFirstRefund("DONE");
     assertThat(shop.get(Api.ORDERS + "/" + order + REFUNDS).send().items()).hasSize(1);
+  }
+
+  @Test
+  void aRejectedRefundDoesNotTakeOverAnExpiredKey() {
+    String first = refund(shop, amountJson(30), id).send().assertStatus(201).json().getString("id");
+    expireKey();
+    // Until the node has forgotten the first response, the filter rejects the other refund itself.
+    await()
+        .atMost(TIMEOUT)
+        .until(
+            () -> refund(shop, amountJson(31), id).send().assertStatus(409).json(),
+            problem -> problem.getString("detail").equals(RefundKey.REUSED.detail()));
+
+    Answer retry = refund(shop, amountJson(30), id).send();
+
+    assertThat(retry.assertStatus(200).json().getString("id")).isEqualTo(first);
+    awaitFirstRefund("DONE");
   }
 
   private void expireKey() {
