@@ -127,7 +127,7 @@ public enum CommonProblem implements ProblemType {
       503,
       "The request may or may not have taken effect",
       "The operation failed, but may have saved something before. Or the database connection was"
-          + " lost during the commit. The server cannot tell, and a retry might do it twice.",
+          + " lost during the commit, or the gateway's service failed or did not respond. The server cannot tell, and a retry might do it twice.",
       "Check whether the request took effect before you send it again. A callback can be repeated"
           + " at once."),
   IDEMPOTENCY_UNAVAILABLE(
