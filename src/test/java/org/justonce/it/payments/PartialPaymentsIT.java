@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.ProviderServer;
@@ -67,9 +69,12 @@ class PartialPaymentsIT {
             order);
   }
 
-  /** Here {@code acceptDifference} accepts the refund only, and does not waive the amount due. */
-  @Test
-  void applyingAPartlyRefundedPartLeavesTheRestDue() {
+  @ParameterizedTest
+  @CsvSource({
+    "partPayment, INVENTORY_RESERVED paid 400 due 620",
+    "acceptDifference, PAID paid 400 due 0"
+  })
+  void aPartlyRefundedPartLeavesTheRestDueUnlessThatIsWrittenOff(String choice, String balance) {
     Settlement part = part("nothing", 400);
     app.webhooks().deliver(id, part.asCallback()).send();
     String refundEvent =
@@ -81,9 +86,9 @@ class PartialPaymentsIT {
     String payment =
         app.rows().run("SELECT id FROM payment WHERE provider_ref = ?", part.providerRef()).get(0);
     String order = placeOrder(true);
-    String acceptingBody = Api.applyTo(order).replaceFirst("\\{", "{\"acceptDifference\":true,");
-    assertThat(operator.resolve(payment, acceptingBody).send().status()).isEqualTo(200);
-    assertThat(balance(order)).isEqualTo("INVENTORY_RESERVED paid 400 due 620");
+    String body = Api.applyTo(order).replaceFirst("\\{", "{\"" + choice + "\":true,");
+    assertThat(operator.resolve(payment, body).send().status()).isEqualTo(200);
+    assertThat(balance(order)).isEqualTo(balance);
   }
 
   @Test
