@@ -67,7 +67,10 @@ class SbomIT {
 
   private static List<Path> besideTheServer() throws IOException {
     try (Stream<Path> files = Files.walk(ServerFolder.template().resolve("lib"))) {
-      return files.filter(file -> file.toString().endsWith(".jar")).toList();
+      return files
+          .filter(file -> file.toString().endsWith(".jar"))
+          .filter(file -> !file.endsWith("postgresql-sockets.jar")) // Justonce's own code
+          .toList();
     }
   }
 
