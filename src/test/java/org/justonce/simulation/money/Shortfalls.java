@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 import org.justonce.application.TenantScope;
 import org.justonce.payment.AmountRule;
 import org.justonce.payment.PaymentView;
+import org.justonce.payment.receipt.Receipt;
 import org.justonce.payment.receipt.Reversal;
 import org.justonce.simulation.money.OperatorCommands.CorrectionKind;
 import org.justonce.simulation.money.Truth.Purpose;
@@ -54,7 +55,11 @@ record Shortfalls(HistoryState state, Books books) {
     if (earlier.isEmpty() || order == Purpose.NO_ORDER) {
       return;
     }
-    earlier.forEach(each -> each.neverReached.add(order));
+    for (TrueReversal reversal : earlier) {
+      reversal.neverReached.add(order);
+      reversal.partsAppliedAfter.add(part.id());
+      reversal.appliedBeforeMinor.put(order, appliedBeforeMinor(part, reversal));
+    }
     if (rule == AmountRule.ACCEPT_DIFFERENCE) {
       state.truth.forgivenMinor.merge(order, state.truth.debtMinor(order), Math::max);
       assertThat(Books.outstandingMinor(books.order(order)))
@@ -64,5 +69,19 @@ record Shortfalls(HistoryState state, Books books) {
     } else {
       state.occurred.add(CorrectionKind.RETURNED_MONEY_STAYS_DUE);
     }
+  }
+
+  /** What the reversal takes from the parts that this part's order had got before it. */
+  private long appliedBeforeMinor(PaymentView part, TrueReversal reversal) {
+    Receipt receipt = books.receiptOf(part);
+    return receipt.reversals().stream()
+        .filter(booked -> booked.reference().equals(reversal.ref))
+        .flatMapToLong(
+            booked ->
+                receipt.parts().stream()
+                    .filter(other -> part.orderId().equals(other.orderId()))
+                    .filter(other -> !reversal.partsAppliedAfter.contains(other.id()))
+                    .mapToLong(booked::shareOf))
+        .sum();
   }
 }

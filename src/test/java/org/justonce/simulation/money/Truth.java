@@ -56,6 +56,12 @@ final class Truth {
     /** The orders to which an operator has applied the payment when this had taken its share. */
     final Set<Purpose> neverReached = EnumSet.noneOf(Purpose.class);
 
+    /** Of those orders' shares, what had been applied before this was reported. */
+    final Map<Purpose, Long> appliedBeforeMinor = new EnumMap<>(Purpose.class);
+
+    /** The ids of the parts that an operator has applied when this had taken its share. */
+    final Set<String> partsAppliedAfter = new HashSet<>();
+
     private TrueReversal(String ref, Map<Purpose, Long> shares, ReversalState state) {
       this.ref = ref;
       this.shares = new EnumMap<>(shares);
@@ -246,7 +252,11 @@ final class Truth {
     Predicate<TrueReversal> isRefund = isLater.and(each -> each.state == ReversalState.REFUNDED);
     long received =
         total(payment -> payment.settlesDebt ? 0 : payment.shareMinor(order))
-            - reversedMinor(order, isLater.negate());
+            - reversedMinor(order, isLater.negate())
+            + reversals().stream()
+                .filter(each -> each.state == ReversalState.DISPUTED)
+                .mapToLong(each -> each.appliedBeforeMinor.getOrDefault(order, 0L))
+                .sum();
     long dueAgain = reversedMinor(order, isRefund.and(each -> each.dueAgainTo.contains(order)));
     long refunded =
         reversedMinor(order, isRefund)
