@@ -105,7 +105,7 @@ public record PaymentMerges(
           allocations.merge(joint, kept, duplicate, lowerMinor, decision, arrival);
           bookkeeper.book(joint, arrival);
           if (isConfirmedInReceipt) {
-            bookkeeper.copyValueDate(duplicate, kept, arrival);
+            bookkeeper.copyValueDate(joint, duplicate, kept, arrival);
           }
         });
   }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.justonce.accounting.journal.Journal;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Payment;
@@ -118,10 +119,29 @@ public record ReceiptBookkeeper(
   }
 
   /** Gives a shop's or an operator's payment the value date of the report that confirms it. */
-  public void copyValueDate(Payment report, Payment confirmed, Arrival arrival) {
+  public void copyValueDate(
+      LockedReceipt receipt, Payment report, Payment confirmed, Arrival arrival) {
     Journal journal = orders.journal();
-    journal.correctValueDate(
-        confirmed.id(), arrival.withValueDate(journal.valueDateOf(report.id())));
+    Arrival dated = arrival.withValueDate(journal.valueDateOf(report.id()));
+    if (confirmed.hasGeneratedRef()) {
+      journal.correctValueDateOfShare(confirmed.id(), receipt.rows().getFirst().id(), dated);
+    } else {
+      correctValueDate(receipt, confirmed.id(), dated);
+    }
+  }
+
+  /**
+   * Gives a record the value date of the report that confirms it. If it was split and recorded
+   * again, the entries that have dismissed its shares move with it.
+   */
+  void correctValueDate(LockedReceipt receipt, String recordId, Arrival report) {
+    Stream<String> dismissedShareIds =
+        receipt.rows().stream()
+            .filter(row -> row.hasGeneratedRef() && row.isDismissedAsUnconfirmed())
+            .map(Payment::id);
+    Stream.concat(Stream.of(recordId), dismissedShareIds)
+        .distinct()
+        .forEach(id -> orders.journal().correctValueDate(id, report));
   }
 
   /** Recomputes what is refunded, disputed and lost. The given receipts are not loaded again. */

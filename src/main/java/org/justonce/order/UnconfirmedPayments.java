@@ -48,8 +48,8 @@ public record UnconfirmedPayments(
       LockedReceipt receipt, String paymentId, PaymentFact report, Arrival arrival) {
     Payment existing = receipt.payment(paymentId);
     if (isConfirmedBy(existing, report)) {
+      bookkeeper.correctValueDate(receipt, paymentId, arrival);
       receipt.confirm(paymentId);
-      bookkeeper.orders().journal().correctValueDate(paymentId, arrival);
     }
     return receipts.isRecorded(existing, report);
   }
@@ -160,6 +160,6 @@ public record UnconfirmedPayments(
         reversal ->
             !fits && reversal.takesMoney() && reversal.shares().containsKey(unconfirmed.id());
     bookkeeper.book(receipt, ReversalAssignment.assignAnew(assigned, mayBeOfExcess), arrival);
-    bookkeeper.orders().journal().correctValueDate(unconfirmed.id(), arrival);
+    bookkeeper.correctValueDate(receipt, unconfirmed.id(), arrival);
   }
 }

@@ -148,6 +148,30 @@ public record Journal(Database database) {
     append(pairs);
   }
 
+  /**
+   * As {@link #correctValueDate}, for one share of a record that was split. The share has no entry
+   * of its own arrival: its amount has come with the record's.
+   */
+  public void correctValueDateOfShare(String shareId, String recordId, Arrival report) {
+    LocalDate day = report.valueDate();
+    LocalDate recordedDay = valueDateOf(recordId);
+    if (day == null || recordedDay == null || recordedDay.equals(day)) {
+      return;
+    }
+    Instant now = StoredInstant.now();
+    List<SqlChange> pairs = new ArrayList<>();
+    balanceOf(entriesOf(List.of(shareId)))
+        .forEach(
+            (position, minor) -> {
+              if (minor != 0) {
+                Change out = new Change(EntryKind.ALLOCATION, position, -minor);
+                pairs.add(entry(out, now, report.withValueDate(recordedDay)));
+                pairs.add(entry(new Change(out.kind(), position, minor), now, report));
+              }
+            });
+    append(pairs);
+  }
+
   /** The day on which a payment or refund moved, as its first entry says; null if it has none. */
   public LocalDate valueDateOf(String sourceId) {
     return entriesOf(List.of(sourceId)).stream()

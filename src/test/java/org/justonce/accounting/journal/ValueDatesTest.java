@@ -15,7 +15,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.application.BusinessTime;
 import org.justonce.application.TenantScope;
 import org.justonce.correction.Correction;
+import org.justonce.correction.PaymentShare;
 import org.justonce.order.TestedOrders;
+import org.justonce.payment.AmountRule;
 import org.justonce.payment.receipt.Reversal;
 import org.justonce.refund.RefundRecord;
 
@@ -96,6 +98,48 @@ class ValueDatesTest extends JournalFixture {
     reportPayment("tx", invoice(100), 100, day);
 
     assertThat(entries(0)).singleElement().extracting(JournalEntry::valueDate).isNull();
+  }
+
+  /** On day 1, records a transfer of 300, and splits it into 200 and 100. */
+  private void recordAndSplitOnTheNextDay() {
+    nextDay();
+    recordPayment("tx", 300, null, null);
+    shop.services.ungated.split(
+        paymentId("tx"),
+        List.of(
+            new PaymentShare(invoice(200), 200, AmountRule.MUST_FIT),
+            new PaymentShare(invoice(100), 100, AmountRule.MUST_FIT)),
+        DECISION);
+  }
+
+  private void dismissShare(String reference) {
+    correct(new Correction.Move(paymentId(reference), null, AmountRule.MUST_FIT));
+    shop.services.ungated.dismiss(paymentId(reference), DECISION);
+  }
+
+  @Test
+  void aShareThatIsMergedWithItsReportGetsTheDayOfTheReport() {
+    recordAndSplitOnTheNextDay();
+    webhook(BANK, "settled", noonOf(0), "'providerRef':'tx','amountMinor':250");
+    String report =
+        shop.services.queryStrings("SELECT id FROM payment WHERE status = 'UNAPPLIED'").getFirst();
+
+    correct(new Correction.Merge(paymentId("tx#share-2"), report));
+    dismissShare("tx#share-3");
+
+    assertThat(byValueDate(1)).containsExactly(250, 0);
+  }
+
+  @Test
+  void aTransferThatIsRecordedAgainAfterItsSplitMovesToItsDayOnce() {
+    recordAndSplitOnTheNextDay();
+    dismissShare("tx#share-2");
+    dismissShare("tx#share-3");
+    recordPayment("tx", 300, null, null);
+
+    webhook(BANK, "settled", noonOf(0), "'providerRef':'tx','amountMinor':300");
+
+    assertThat(byValueDate(1)).containsExactly(300, 0);
   }
 
   @Test
