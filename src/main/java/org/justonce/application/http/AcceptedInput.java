@@ -95,12 +95,15 @@ public record AcceptedInput(List<String> queryNames, boolean readsBody) {
   }
 
   /**
-   * Checks the body of a method that reads none. An empty JSON object passes.
+   * Checks the body of a method that reads none. White space and an empty JSON object pass.
    *
    * @throws ProblemException 400 {@code malformed-request}; 422 {@code validation-failed}, which
    *     names the fields
    */
   public static void requireNoFields(byte[] body) {
+    if (new String(body, UTF_8).isBlank()) {
+      return;
+    }
     RequestDocument document = RequestDocumentReader.optional(body);
     document.refuseUnknownMembers();
     document.throwIfInvalid();
