@@ -46,8 +46,8 @@ public class OperationFilter implements ContainerRequestFilter, ContainerRespons
       return;
     }
     // Only the servlet filter holds such a response back. A retry must not get a 204 for an error.
-    if (servletResponse.isCommitted()
-        && servletResponse.getStatus() >= 400
+    if (servletResponse.getStatus() >= 400
+        && servletResponse.isCommitted()
         && !WebModuleSetup.hasServletFilter(request.getServletContext())) {
       response.setStatus(servletResponse.getStatus());
     }

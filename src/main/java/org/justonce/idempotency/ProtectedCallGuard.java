@@ -10,6 +10,7 @@ import jakarta.servlet.ServletResponse;
 import jakarta.servlet.annotation.WebFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
+import jakarta.servlet.http.HttpServletResponseWrapper;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -62,8 +63,13 @@ public class ProtectedCallGuard implements Filter {
   }
 
   private HttpServletResponse holdable(HttpServletRequest request, HttpServletResponse response) {
-    if (!runsInAHost || KeyHeader.isSafe(request.getMethod()) || !keyHeader.isPresent(request)) {
+    if (!runsInAHost) {
       return response;
+    }
+    if (KeyHeader.isSafe(request.getMethod()) || !keyHeader.isPresent(request)) {
+      // Open Liberty gives an injected response the interfaces of the first response that it sees.
+      // With those of its own class, a singleton resource would fail for requests with a key.
+      return new HttpServletResponseWrapper(response);
     }
     HeldResponse held = new HeldResponse(response, recorder.maxResponseBytes());
     ProtectedRequest.of(request).servletOutput =

@@ -1,6 +1,6 @@
 package org.example.servlet;
 
-import jakarta.enterprise.context.RequestScoped;
+import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import jakarta.servlet.http.HttpServletResponse;
@@ -12,12 +12,13 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.util.UUID;
 import org.justonce.idempotency.Idempotent;
 
 /** Inserts a booking, and then calls the servlet response as the comma-separated steps say. */
 @Path("teller/direct")
-@RequestScoped
+@ApplicationScoped
 public class DirectResource {
 
   /** The size of the step {@code huge}, which is more than a response may have to be stored. */
@@ -41,6 +42,7 @@ public class DirectResource {
     for (String step : steps.split(",", -1)) {
       switch (step) {
         case "idle" -> {} // As the first step, it leaves the booking out.
+        case "inspect" -> inspect();
         case "created" -> servlet.setStatus(201);
         case "location" -> servlet.setHeader("Location", "https://bank.example/bookings/1");
         case "links" -> {
@@ -66,6 +68,22 @@ public class DirectResource {
       }
     }
     return result;
+  }
+
+  /**
+   * Reads the flags of every interface that the injected proxy has. Open Liberty gives it those of
+   * the first request's response, and which of them serves {@code isCommitted} is left to chance.
+   */
+  private void inspect() {
+    for (Method method : servlet.getClass().getMethods()) {
+      if (method.getName().startsWith("is") && method.getParameterCount() == 0) {
+        try {
+          method.invoke(servlet);
+        } catch (ReflectiveOperationException e) {
+          throw new IllegalStateException(e);
+        }
+      }
+    }
   }
 
   private void violateADeferredConstraint() {

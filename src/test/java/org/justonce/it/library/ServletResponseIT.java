@@ -46,6 +46,7 @@ class ServletResponseIT {
 
   private static final List<String> COMMITTING_STEPS =
       List.of(
+          "inspect,entity",
           "redirect",
           "redirect,entity",
           "conflict",
