@@ -5,6 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 import org.example.notes.mail.PostResource;
@@ -51,9 +53,15 @@ abstract class SecondResourceContract implements FormCases {
   final void launch(TestBed bed, ServerKind kind) throws IOException {
     ServerSetup setup = ServerSetup.postgres(database.name(), archive(kind, "justonce"), database);
     broker = bed.keep(BrokerProcess.startAsEmbedded(setup));
+    // Justonce's scripts open Payara's port if this property is set, which only its own WAR does.
+    List<String> jvmOptions = new ArrayList<>(setup.jvmOptions());
+    jvmOptions.add("-Dorg.justonce.serving=true");
     server =
         bed.launch(
-            setup.withBroker("remote").with("justonce.broker.port", String.valueOf(broker.port())),
+            setup
+                .withJvmOptions(jvmOptions)
+                .withBroker("remote")
+                .with("justonce.broker.port", String.valueOf(broker.port())),
             kind);
     awaitServing("/justonce");
   }

@@ -8,11 +8,13 @@ import jakarta.jms.Message;
 import jakarta.jms.Queue;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.apache.activemq.artemis.api.core.QueueConfiguration;
 import org.apache.activemq.artemis.api.core.RoutingType;
@@ -129,16 +131,17 @@ final class BrokerConsole {
 
   /** Lets the broker give a message of the queue up after two deliveries, without a delay. */
   void giveUpSoon(String queue) {
-    JsonObject before = configured.computeIfAbsent(queue, this::settings);
+    change(queue, settings -> settings.add("maxDeliveryAttempts", 2).add("redeliveryDelay", 0));
+  }
+
+  /** Changes the settings of an address until {@link #giveUpAsConfigured}. */
+  void change(String address, UnaryOperator<JsonObjectBuilder> change) {
+    JsonObject before = configured.computeIfAbsent(address, this::settings);
     call(
         ResourceNames.BROKER,
         "addAddressSettings",
-        queue,
-        Json.createObjectBuilder(before)
-            .add("maxDeliveryAttempts", 2)
-            .add("redeliveryDelay", 0)
-            .build()
-            .toString());
+        address,
+        change.apply(Json.createObjectBuilder(before)).build().toString());
   }
 
   /** Lets the broker.xml count again for the queue. */

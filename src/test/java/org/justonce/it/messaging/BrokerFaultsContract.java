@@ -74,11 +74,8 @@ abstract class BrokerFaultsContract extends RealClientsContract {
 
   @Test
   void aPolicyThatDropsEventsIsReported() {
-    brokerAdmin.call(
-        "broker",
-        "addAddressSettings",
-        "justonce.order-events",
-        "{\"addressFullMessagePolicy\":\"DROP\"}");
+    brokerAdmin.change(
+        "justonce.order-events", settings -> settings.add("addressFullMessagePolicy", "DROP"));
     try {
       awaitPageText("queues.xhtml", "drops messages to justonce.order-events");
       awaitDegraded(true);
