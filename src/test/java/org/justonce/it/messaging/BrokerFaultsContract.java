@@ -89,6 +89,8 @@ abstract class BrokerFaultsContract extends RealClientsContract {
 
   @Test
   void anUndeliverableReplyIsReportedThenAbandonedAndCanBeRequestedAgain() throws ClientException {
+    // A request that is redelivered after its sender has left has such a reply, too.
+    app.rows().run("UPDATE reply SET due_at = NULL WHERE due_at IS NOT NULL");
     partner.sendByAmqp(
         ORDERS, Message.create(orderJson("acme")).messageId(id).replyTo("missing." + id));
 
