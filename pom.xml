@@ -744,6 +744,8 @@
         <test-sources>${project.build.directory}/dev-has-no-tests</test-sources>
         <skipTests>true</skipTests>
         <loose-application>true</loose-application>
+        <!-- in seconds. After the default of 90, the plugin would stop a server that starts on a busy machine -->
+        <serverStartTimeout>600</serverStartTimeout>
       </properties>
     </profile>
     <!-- test-compile -Plint: format and Error Prone. It has a folder of its own, so that it also checks what other builds have compiled -->
