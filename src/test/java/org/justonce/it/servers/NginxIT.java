@@ -194,7 +194,8 @@ class NginxIT {
     "200, /api/v1/products?limit=1",
     "200, /api/v1/products/espresso-beans-1kg",
     "404, /api/v1/products/tea%2F1.5%20kg...",
-    "404, /api/v1/products/admin?x=/../",
+    "404, /api/v1/products/admin",
+    "400, /api/v1/products/admin?x=/../",
     "405, /api/v1/webhooks/stripe",
     "403, /gateway/shop/.well-known/a;b"
   })
