@@ -232,6 +232,7 @@ class NginxIT {
     String id =
         asOperator("POST", imports + "?dryRun=true", ofString(file.toString()))
             .header("Content-Type", "text/csv")
+            .waitingUpTo(Duration.ofMinutes(10))
             .send()
             .assertStatus(202)
             .json()
