@@ -1,9 +1,11 @@
 package org.justonce.application.transfer;
 
+import static org.justonce.application.transfer.ServerInternals.fieldOf;
+import static org.justonce.application.transfer.ServerInternals.invokeChain;
+
 import jakarta.servlet.ServletRequest;
 import jakarta.servlet.ServletRequestWrapper;
 import java.io.IOException;
-import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.net.Socket;
 import java.nio.channels.SocketChannel;
@@ -140,23 +142,7 @@ public final class ConnectionAborter {
     return (Socket) invokeChain(tcp, "getSocketIOChannel", "getSocket");
   }
 
-  static Object fieldOf(Object object, String name) throws ReflectiveOperationException {
-    Field field = object.getClass().getDeclaredField(name);
-    field.setAccessible(true);
-    return field.get(object);
-  }
-
   private static boolean hasClassName(Object object, String type) {
     return object.getClass().getSimpleName().equals(type);
-  }
-
-  static Object invokeChain(Object target, String... methods) throws ReflectiveOperationException {
-    Object result = target;
-    for (String name : methods) {
-      Method method = result.getClass().getMethod(name);
-      method.setAccessible(true);
-      result = method.invoke(result);
-    }
-    return result;
   }
 }

@@ -1,8 +1,8 @@
 package org.justonce.application.transfer;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static org.justonce.application.transfer.ConnectionAborter.fieldOf;
-import static org.justonce.application.transfer.ConnectionAborter.invokeChain;
+import static org.justonce.application.transfer.ServerInternals.fieldOf;
+import static org.justonce.application.transfer.ServerInternals.invokeChain;
 
 import jakarta.servlet.ServletRequest;
 import jakarta.servlet.ServletRequestWrapper;
@@ -53,13 +53,11 @@ final class ReceivedHead {
   }
 
   /** The parser is the topmost superclass of a message. */
-  static Field parserField(Class<?> type, String name) throws NoSuchFieldException {
+  static Field parserField(Class<?> type, String name) throws ReflectiveOperationException {
     Class<?> parser = type;
     while (parser.getSuperclass() != null && parser.getSuperclass() != Object.class) {
       parser = parser.getSuperclass();
     }
-    Field field = parser.getDeclaredField(name);
-    field.setAccessible(true);
-    return field;
+    return ServerInternals.declaredField(parser, name);
   }
 }

@@ -1,7 +1,7 @@
 package org.justonce.application.transfer;
 
-import static org.justonce.application.transfer.ConnectionAborter.fieldOf;
-import static org.justonce.application.transfer.ConnectionAborter.invokeChain;
+import static org.justonce.application.transfer.ServerInternals.fieldOf;
+import static org.justonce.application.transfer.ServerInternals.invokeChain;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.Initialized;
