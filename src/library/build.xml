@@ -3,8 +3,7 @@
 <project name="libraries">
 
   <!-- of classes and of sources; without the mapper for all exceptions, which would answer for unprotected operations too -->
-  <patternset id="layers" includes="org/justonce/idempotency/**,org/justonce/library/**,org/justonce/messaging/**,org/justonce/platform/**"
-              excludes="org/justonce/platform/ThrowableMapper.*"/>
+  <patternset id="layers" includes="org/justonce/idempotency/**,org/justonce/library/**,org/justonce/messaging/**,org/justonce/platform/**,org/justonce/dialect/**,org/justonce/sql/**,org/justonce/container/**,org/justonce/text/**,org/justonce/log/**,org/justonce/metrics/**,org/justonce/problem/**,org/justonce/http/**,org/justonce/transaction/**,org/justonce/background/**,org/justonce/throttle/**"/>
   <patternset id="client" includes="org/justonce/client/**"/>
 
   <!-- Maven Central demands both, and only whoever publishes knows them -->

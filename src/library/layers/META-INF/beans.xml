@@ -4,10 +4,10 @@
        version="4.0" bean-discovery-mode="annotated">
   <!-- a server may lack Jakarta Messaging and MicroProfile OpenAPI -->
   <scan>
-    <exclude name="org.justonce.messaging.DeadLetterQueue"><if-class-not-available name="jakarta.jms.Message"/></exclude>
-    <exclude name="org.justonce.messaging.DeadLetterSender"><if-class-not-available name="jakarta.jms.Message"/></exclude>
+    <exclude name="org.justonce.messaging.deadletter.DeadLetterQueue"><if-class-not-available name="jakarta.jms.Message"/></exclude>
+    <exclude name="org.justonce.messaging.deadletter.DeadLetterSender"><if-class-not-available name="jakarta.jms.Message"/></exclude>
     <exclude name="org.justonce.messaging.DeadLetters"><if-class-not-available name="jakarta.jms.Message"/></exclude>
     <exclude name="org.justonce.messaging.IdempotentReceiver"><if-class-not-available name="jakarta.jms.Message"/></exclude>
-    <exclude name="org.justonce.idempotency.ProtectedOperationDescription"><if-class-not-available name="org.eclipse.microprofile.openapi.OASFilter"/></exclude>
+    <exclude name="org.justonce.idempotency.documentation.ProtectedOperationDescription"><if-class-not-available name="org.eclipse.microprofile.openapi.OASFilter"/></exclude>
   </scan>
 </beans>

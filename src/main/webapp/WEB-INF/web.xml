@@ -124,7 +124,7 @@
   <!-- the servlet filters, in their order; annotated ones follow. First, since any other filter may read or write -->
   <filter>
     <filter-name>transfer</filter-name>
-    <filter-class>org.justonce.application.transfer.TransferFilter</filter-class>
+    <filter-class>org.justonce.node.transfer.TransferFilter</filter-class>
     <async-supported>true</async-supported>
   </filter>
   <filter-mapping>
@@ -134,7 +134,7 @@
   <!-- before the rest, so that nothing is done for unknown callers -->
   <filter>
     <filter-name>entry</filter-name>
-    <filter-class>org.justonce.web.EntryFilter</filter-class>
+    <filter-class>org.justonce.entry.EntryFilter</filter-class>
     <async-supported>true</async-supported>
   </filter>
   <filter-mapping>
@@ -167,7 +167,7 @@
   </filter-mapping>
   <filter>
     <filter-name>flood</filter-name>
-    <filter-class>org.justonce.idempotency.FloodFilter</filter-class>
+    <filter-class>org.justonce.idempotency.admission.FloodFilter</filter-class>
     <async-supported>true</async-supported>
   </filter>
   <filter-mapping>

@@ -352,16 +352,15 @@ class ArchitectureTest {
             .should()
             .callMethod(Instant.class, "now")
             .orShould()
-            .callMethod(org.justonce.platform.StoredInstant.class, "now")
+            .callMethod(org.justonce.sql.StoredInstant.class, "now")
             .orShould()
             .callMethod(System.class, "currentTimeMillis")
             .orShould()
             .dependOnClassesThat()
             .belongToAnyOf(Clock.class, Date.class);
     rule.check(main);
-    JavaClasses order =
-        new ClassFileImporter().importClasses(org.justonce.platform.StoredInstant.class);
-    assertThat(order.get("org.justonce.platform.StoredInstant").getMethodCallsFromSelf())
+    JavaClasses order = new ClassFileImporter().importClasses(org.justonce.sql.StoredInstant.class);
+    assertThat(order.get("org.justonce.sql.StoredInstant").getMethodCallsFromSelf())
         .as("the rule looks for what is written like this")
         .anyMatch(call -> call.getTarget().getFullName().equals("java.time.Instant.now()"));
   }

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import java.util.Base64;
 import java.util.List;
-import org.justonce.application.paging.ListCursor;
-import org.justonce.idempotency.RecordCursor;
+import org.justonce.idempotency.administration.RecordCursor;
 import org.justonce.messaging.DeadLetterId;
 import org.justonce.messaging.MessageCursor;
+import org.justonce.node.paging.ListCursor;
 
 /** Places and names that clients send back, and make up. */
 class CursorFuzz {

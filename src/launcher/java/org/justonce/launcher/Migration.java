@@ -35,7 +35,7 @@ final class Migration {
     try {
       return (String)
           classLoader
-              .loadClass("org.justonce.application.schema.MigrateCommand")
+              .loadClass("org.justonce.node.schema.MigrateCommand")
               .getMethod("run", CheckSettings.class, boolean.class)
               .invoke(null, settings.withoutServer(), sqlOnly);
     } catch (InvocationTargetException e) {

@@ -12,13 +12,14 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.justonce.container.SetupException;
+import org.justonce.http.KeyHeader;
 import org.justonce.idempotency.Idempotent;
-import org.justonce.idempotency.ProtectedOperationCheck;
-import org.justonce.platform.KeyHeader;
-import org.justonce.platform.SetupException;
+import org.justonce.idempotency.operation.ProtectedOperationCheck;
+import org.justonce.library.check.ContainerCheck;
 
 /** Finds the methods that {@link Idempotent} protects, and reports misplaced annotations. */
-final class AnnotatedOperations {
+public final class AnnotatedOperations {
 
   /** Matches the supertypes and annotations of classes that receive requests or messages. */
   private static final Pattern ENDPOINT_TYPE_PREFIX =
@@ -28,13 +29,13 @@ final class AnnotatedOperations {
   private AnnotatedOperations() {}
 
   /** Whether the method or its class is annotated, and the HTTP method is unsafe, such as POST. */
-  static boolean isProtected(Class<?> type, Method method) {
+  public static boolean isProtected(Class<?> type, Method method) {
     return (isAnnotated(method) || isAnnotated(type))
         && httpMethod(type, method).filter(name -> !KeyHeader.isSafe(name)).isPresent();
   }
 
   /** The protected methods of a class, with the inherited ones; none for an abstract class. */
-  static List<Method> operationsOf(Class<?> type) {
+  public static List<Method> operationsOf(Class<?> type) {
     return Modifier.isAbstract(type.getModifiers())
         ? List.of()
         : Stream.of(type.getMethods())
@@ -53,7 +54,7 @@ final class AnnotatedOperations {
                         && other.getParameterCount() == method.getParameterCount());
   }
 
-  static boolean isSubResourceLocator(Class<?> type, Method method) {
+  public static boolean isSubResourceLocator(Class<?> type, Method method) {
     return method.isAnnotationPresent(Path.class) && httpMethod(type, method).isEmpty();
   }
 

@@ -24,8 +24,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.ConfigProvider;
-import org.justonce.platform.LayersUnit;
-import org.justonce.platform.SetupException;
+import org.justonce.container.SetupException;
+import org.justonce.sql.LayersUnit;
 
 /**
  * Obtains the entity manager of a persistence unit that is not visible to the library. Open Liberty

@@ -26,8 +26,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
+import org.justonce.container.Guest;
 import org.justonce.idempotency.Idempotent;
-import org.justonce.platform.Guest;
+import org.justonce.library.check.ContainerCheck;
+import org.justonce.library.operation.IdempotentOperation;
+import org.justonce.library.operation.RequiresTransaction;
+import org.justonce.library.operation.SuccessObservers;
+import org.justonce.library.operation.TransactionBoundaries;
+import org.justonce.library.operation.TransactionCheck;
 
 /**
  * The CDI extension that inspects the application which embeds this library, binds the library's
@@ -103,17 +109,17 @@ public class HostApplication implements Extension {
     transactionCheck.failure().ifPresent(event::addDeploymentProblem);
   }
 
-  SessionBeans sessionBeans() {
+  public SessionBeans sessionBeans() {
     return sessionBeans;
   }
 
   /** Whether an observer may change entities just before a commit. */
-  boolean hasBeforeCompletionObserver() {
+  public boolean hasBeforeCompletionObserver() {
     return hasBeforeCompletionObserver;
   }
 
   /** Whether the library's jar is in a WAR, and not in the EAR around it. */
-  static boolean isInAWar() {
+  public static boolean isInAWar() {
     return String.valueOf(HostApplication.class.getProtectionDomain().getCodeSource())
         .contains("WEB-INF");
   }

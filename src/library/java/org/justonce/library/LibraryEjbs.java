@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.justonce.library.check.JustonceStartCheck;
 
 /**
  * Records how the server has deployed the library's own EJB classes. They are enterprise beans

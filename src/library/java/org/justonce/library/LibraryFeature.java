@@ -8,9 +8,11 @@ import java.util.List;
 import org.justonce.idempotency.AnswerRecorder;
 import org.justonce.idempotency.IdempotencyFilter;
 import org.justonce.idempotency.KeyActionFilter;
-import org.justonce.idempotency.PreferenceAppliedFilter;
-import org.justonce.platform.ProblemBodyWriter;
-import org.justonce.platform.ReflectionCheck;
+import org.justonce.idempotency.admission.PreferenceAppliedFilter;
+import org.justonce.library.check.ReflectionCheck;
+import org.justonce.library.operation.OperationFilter;
+import org.justonce.library.operation.UnknownCallerFilter;
+import org.justonce.problem.ProblemBodyWriter;
 
 /**
  * Registers Justonce's filters and other providers with a Jakarta REST application. The server
@@ -20,7 +22,7 @@ import org.justonce.platform.ReflectionCheck;
 public class LibraryFeature implements Feature {
 
   /** The providers in the library's jar. */
-  static final List<Class<?>> PROVIDERS =
+  public static final List<Class<?>> PROVIDERS =
       List.of(
           AnswerRecorder.class,
           IdempotencyFilter.class,

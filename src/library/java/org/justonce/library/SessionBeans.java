@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Recognises the application's session beans (EJBs), and their proxies. */
-final class SessionBeans {
+public final class SessionBeans {
 
   private static final Pattern BEAN_CLASS =
       Pattern.compile("<ejb-class>\\s*(\\S+?)\\s*</ejb-class>");
@@ -24,7 +24,7 @@ final class SessionBeans {
   private final Set<Class<?>> knownToCdi = ConcurrentHashMap.newKeySet();
   private final Set<Class<?>> withClassInterceptors = ConcurrentHashMap.newKeySet();
 
-  static boolean isAnnotated(Class<?> type) {
+  public static boolean isAnnotated(Class<?> type) {
     return Stream.of(Stateless.class, Stateful.class, Singleton.class)
         .anyMatch(type::isAnnotationPresent);
   }
@@ -50,12 +50,12 @@ final class SessionBeans {
   }
 
   /** Whether the class is a session bean or extends one, as a server's proxy does. */
-  boolean includes(Class<?> type) {
+  public boolean includes(Class<?> type) {
     return withSuperclasses(type).anyMatch(this::isSessionBean);
   }
 
   /** Whether EJB interceptors run inside the call's transaction, but outside CDI's interceptors. */
-  boolean hasEjbInterceptors(InvocationContext call) {
+  public boolean hasEjbInterceptors(InvocationContext call) {
     Class<?> target = call.getTarget().getClass();
     return withSuperclasses(target).anyMatch(withClassInterceptors::contains)
         || (call.getMethod().isAnnotationPresent(Interceptors.class) && includes(target));

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
-import org.justonce.platform.SetupException;
+import org.justonce.container.SetupException;
 
 /**
  * Starts the library's startup beans where they are plain CDI beans. A server treats them as

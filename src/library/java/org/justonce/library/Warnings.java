@@ -3,10 +3,10 @@ package org.justonce.library;
 import java.lang.reflect.Method;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.justonce.platform.Log;
+import org.justonce.log.Log;
 
 /** Logs warnings about the application's code. Each text is logged once per start. */
-final class Warnings {
+public final class Warnings {
 
   private static final Log LOG = Log.of(Warnings.class);
   private static final Set<String> LOGGED = ConcurrentHashMap.newKeySet();
@@ -21,7 +21,7 @@ final class Warnings {
   }
 
   /** Logs the text, prefixed with the class and name of the REST resource method. */
-  static void logOnce(Method operation, String text) {
+  public static void logOnce(Method operation, String text) {
     logOnce(
         "%s.%s %s".formatted(operation.getDeclaringClass().getName(), operation.getName(), text));
   }

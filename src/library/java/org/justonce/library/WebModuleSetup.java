@@ -14,9 +14,11 @@ import jakarta.ws.rs.Path;
 import java.util.Map;
 import java.util.Set;
 import org.justonce.idempotency.Idempotent;
-import org.justonce.idempotency.PolicyPage;
 import org.justonce.idempotency.ProtectedCallGuard;
-import org.justonce.platform.ProblemPage;
+import org.justonce.idempotency.documentation.PolicyPage;
+import org.justonce.library.check.ContainerCheck;
+import org.justonce.library.operation.TransactionCheck;
+import org.justonce.problem.ProblemPage;
 
 /**
  * Gives a web module the library's servlet filter and documentation pages where the server does not
@@ -82,7 +84,7 @@ public class WebModuleSetup implements ServletContainerInitializer, ServletConte
     addPage(module, PolicyPage.class);
   }
 
-  static boolean hasServletFilter(ServletContext module) {
+  public static boolean hasServletFilter(ServletContext module) {
     return isRegistered(module.getFilterRegistrations(), ProtectedCallGuard.class);
   }
 

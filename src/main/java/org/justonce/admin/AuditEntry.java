@@ -1,6 +1,6 @@
 package org.justonce.admin;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
@@ -9,13 +9,13 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.time.Instant;
-import org.justonce.application.json.NullableText;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.Log;
-import org.justonce.platform.StoredInstant;
+import org.justonce.log.Log;
+import org.justonce.node.json.NullableText;
 import org.justonce.security.ApiClient;
 import org.justonce.security.AuditAction;
 import org.justonce.security.AuditedMoney;
+import org.justonce.sql.Identifiers;
+import org.justonce.sql.StoredInstant;
 
 /** One deed of an operator. */
 @Entity

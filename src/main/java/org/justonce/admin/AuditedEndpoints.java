@@ -4,7 +4,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import java.util.Objects;
-import org.justonce.application.TenantScope;
+import org.justonce.business.TenantScope;
 import org.justonce.endpoint.Endpoint;
 import org.justonce.endpoint.EndpointChange;
 import org.justonce.endpoint.EndpointService;

@@ -4,10 +4,10 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import java.util.Optional;
-import org.justonce.platform.Identifiers;
 import org.justonce.recovery.Recoveries;
 import org.justonce.recovery.Recovery;
 import org.justonce.security.AuditAction;
+import org.justonce.sql.Identifiers;
 
 /** Closes the record of a database restore or failover, and writes an audit entry. */
 @ApplicationScoped

@@ -4,11 +4,11 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import java.time.Duration;
-import org.justonce.application.job.JobSchedule;
 import org.justonce.inquiry.Backlog;
 import org.justonce.inquiry.Backlogs;
-import org.justonce.platform.Figures;
-import org.justonce.platform.StoredInstant;
+import org.justonce.metrics.Figures;
+import org.justonce.node.job.JobSchedule;
+import org.justonce.sql.StoredInstant;
 
 /** Publishes metrics of approval requests, expiring holds and unassigned refunds and disputes. */
 @ApplicationScoped

@@ -10,7 +10,7 @@ import org.eclipse.microprofile.health.Readiness;
 import org.justonce.broker.DestinationWatch;
 import org.justonce.broker.PairWatch;
 import org.justonce.broker.QueueState;
-import org.justonce.messaging.OutboxRelay;
+import org.justonce.messaging.outbox.OutboxRelay;
 
 /**
  * Tells whether the broker can be reached, is the only active one, and its queues are consumed. A

@@ -8,18 +8,18 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.justonce.dialect.SqlQuery;
 import org.justonce.messaging.ConsumedQueue;
 import org.justonce.messaging.DeadLetter;
 import org.justonce.messaging.MessageCursor;
-import org.justonce.platform.Database;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.SqlQuery;
-import org.justonce.platform.StoredInstant;
 import org.justonce.provider.inbound.PaymentDeliveries;
 import org.justonce.provider.inbound.PaymentResultsListener;
 import org.justonce.security.AuditAction;
 import org.justonce.security.AuditedMoney;
 import org.justonce.security.AuditedMoney.Outcome;
+import org.justonce.sql.Database;
+import org.justonce.sql.Identifiers;
+import org.justonce.sql.StoredInstant;
 
 /** Stores the messages that operators closed: discarded dead letters and acknowledged failures. */
 @ApplicationScoped

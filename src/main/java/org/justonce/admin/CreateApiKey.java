@@ -6,15 +6,15 @@ import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.justonce.application.json.RequestDocument;
-import org.justonce.application.json.TimestampField;
+import org.justonce.node.json.RequestDocument;
+import org.justonce.node.json.TimestampField;
 import org.justonce.platform.CallerTenant;
 import org.justonce.platform.ProblemException;
-import org.justonce.platform.StoredInstant;
-import org.justonce.platform.StoredText;
 import org.justonce.security.CurrentCaller;
 import org.justonce.security.NewApiKey;
 import org.justonce.security.Roles;
+import org.justonce.sql.StoredInstant;
+import org.justonce.text.StoredText;
 
 /**
  * The command to make an API key.

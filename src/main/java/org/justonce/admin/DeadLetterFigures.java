@@ -8,11 +8,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
-import org.justonce.application.job.JobSchedule;
 import org.justonce.broker.UnreadableDeadLetters;
 import org.justonce.messaging.ConsumedQueue;
 import org.justonce.messaging.DeadLetters;
-import org.justonce.platform.Figures;
+import org.justonce.metrics.Figures;
+import org.justonce.node.job.JobSchedule;
 import org.justonce.platform.ProblemException;
 
 /**

@@ -4,11 +4,11 @@ import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
 import java.util.stream.Stream;
-import org.justonce.application.json.RequestDocument;
+import org.justonce.node.json.RequestDocument;
 import org.justonce.payment.Decision;
 import org.justonce.platform.ProblemException;
-import org.justonce.platform.StoredText;
 import org.justonce.refund.RefundRecord;
+import org.justonce.text.StoredText;
 
 /** An operator's command to record a refund's result. */
 public record DecideRefund(RefundRecord record, Decision decision) {

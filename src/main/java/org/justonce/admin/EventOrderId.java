@@ -1,6 +1,6 @@
 package org.justonce.admin;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonException;
 import jakarta.json.stream.JsonParser;
@@ -8,7 +8,7 @@ import jakarta.json.stream.JsonParser.Event;
 import java.io.StringReader;
 import java.util.NoSuchElementException;
 import java.util.Optional;
-import org.justonce.platform.Identifiers;
+import org.justonce.sql.Identifiers;
 
 /** Extracts {@code data.orderId} from the JSON of an event. */
 public final class EventOrderId {

@@ -14,8 +14,8 @@ import org.justonce.accounting.journal.JournalQueries;
 import org.justonce.accounting.journal.JournalRange;
 import org.justonce.accounting.journal.JournalSelection;
 import org.justonce.accounting.journal.Position;
-import org.justonce.application.BusinessTime;
-import org.justonce.platform.NodeSingleton;
+import org.justonce.business.BusinessTime;
+import org.justonce.container.NodeSingleton;
 import org.justonce.spreadsheet.TableFormat;
 
 /** Exports journal entries as CSV or xlsx. Only one page of them is in memory at a time. */

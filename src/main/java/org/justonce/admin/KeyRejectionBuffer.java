@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.justonce.admin.KeyRejectionStore.RejectionCount;
-import org.justonce.idempotency.KeyRefused;
-import org.justonce.platform.StoredInstant;
+import org.justonce.idempotency.admission.KeyRefused;
+import org.justonce.sql.StoredInstant;
 
 /**
  * Counts rejections of idempotency keys in memory, so that a rejected request runs no extra SQL.

@@ -8,9 +8,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import org.justonce.idempotency.RecordId;
-import org.justonce.platform.Database;
-import org.justonce.platform.SqlQuery;
+import org.justonce.dialect.SqlQuery;
+import org.justonce.idempotency.key.RecordId;
+import org.justonce.sql.Database;
 
 /**
  * Stores how often requests were rejected because of their idempotency key. The counts cover all

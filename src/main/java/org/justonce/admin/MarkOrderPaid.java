@@ -1,7 +1,7 @@
 package org.justonce.admin;
 
 import java.time.LocalDate;
-import org.justonce.application.json.RequestDocument;
+import org.justonce.node.json.RequestDocument;
 import org.justonce.payment.AmountRule;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Decision;

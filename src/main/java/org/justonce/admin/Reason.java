@@ -2,9 +2,9 @@ package org.justonce.admin;
 
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
-import org.justonce.application.json.RequestDocument;
-import org.justonce.application.json.RequestDocumentReader;
-import org.justonce.platform.StoredText;
+import org.justonce.node.json.RequestDocument;
+import org.justonce.node.json.RequestDocumentReader;
+import org.justonce.text.StoredText;
 
 /** Why an operator does something, where the request says nothing else. */
 public record Reason(@NotNull @Size(min = 1, max = 1024) @StoredText String reason) {

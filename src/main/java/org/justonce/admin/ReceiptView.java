@@ -1,6 +1,6 @@
 package org.justonce.admin;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonObject;
 import java.util.Comparator;
@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import org.justonce.application.json.NullableText;
 import org.justonce.correction.Correction;
+import org.justonce.node.json.NullableText;
 import org.justonce.payment.receipt.Receipt;
 import org.justonce.payment.receipt.ReceiptPart;
 import org.justonce.payment.receipt.RequestedRefund;

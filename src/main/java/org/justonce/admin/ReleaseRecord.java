@@ -2,8 +2,8 @@ package org.justonce.admin;
 
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
-import org.justonce.application.json.RequestDocument;
-import org.justonce.platform.StoredText;
+import org.justonce.node.json.RequestDocument;
+import org.justonce.text.StoredText;
 
 /**
  * The command to take a leased key from the run that holds it.

@@ -1,7 +1,7 @@
 package org.justonce.admin;
 
-import org.justonce.application.json.RequestDocument;
 import org.justonce.endpoint.EventSelection;
+import org.justonce.node.json.RequestDocument;
 import org.justonce.platform.ProblemException;
 
 /**

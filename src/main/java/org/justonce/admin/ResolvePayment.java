@@ -6,15 +6,15 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.justonce.application.json.RequestDocument;
 import org.justonce.correction.FoundData;
 import org.justonce.correction.PaymentShare;
+import org.justonce.node.json.RequestDocument;
 import org.justonce.payment.AmountRule;
 import org.justonce.payment.Decision;
 import org.justonce.payment.ResolutionAction;
 import org.justonce.platform.ProblemException;
-import org.justonce.platform.StoredText;
 import org.justonce.refund.RefundRecord;
+import org.justonce.text.StoredText;
 
 /**
  * The command to resolve an unapplied payment.

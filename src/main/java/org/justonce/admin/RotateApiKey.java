@@ -3,10 +3,10 @@ package org.justonce.admin;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.time.Duration;
-import org.justonce.application.json.RequestDocument;
-import org.justonce.application.json.SecretOverlap;
+import org.justonce.node.json.RequestDocument;
+import org.justonce.node.json.SecretOverlap;
 import org.justonce.platform.ProblemException;
-import org.justonce.platform.StoredText;
+import org.justonce.text.StoredText;
 
 /**
  * The command to replace an API key by a new one.

@@ -3,11 +3,11 @@ package org.justonce.admin;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.util.Locale;
-import org.justonce.application.json.RequestDocument;
 import org.justonce.idempotency.FailFastMode;
+import org.justonce.node.json.RequestDocument;
 import org.justonce.platform.ProblemException;
-import org.justonce.platform.StoredText;
 import org.justonce.security.AuditAction;
+import org.justonce.text.StoredText;
 
 /** The command to set the fail-fast switch. */
 public record SetFailFast(FailFastMode mode, String reason, String operator) {

@@ -5,9 +5,9 @@ import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
-import org.justonce.application.job.JobSchedule;
-import org.justonce.platform.Purge;
-import org.justonce.platform.PurgeRule;
+import org.justonce.dialect.PurgeRule;
+import org.justonce.node.job.JobSchedule;
+import org.justonce.sql.Purge;
 
 /** Saves the counts of rejected idempotency keys, and purges old counts and discarded messages. */
 @ApplicationScoped

@@ -24,7 +24,7 @@ import org.apache.activemq.artemis.core.settings.impl.AddressSettings;
 import org.apache.activemq.artemis.spi.core.security.ActiveMQJAASSecurityManager;
 import org.apache.activemq.artemis.spi.core.security.jaas.InVMLoginModule;
 import org.justonce.messaging.ConsumedQueue;
-import org.justonce.messaging.Destinations;
+import org.justonce.messaging.jms.Destinations;
 
 /** A persistent Artemis in this JVM, reached at {@code vm://0}, with security on. */
 final class ArtemisBroker {

@@ -3,9 +3,9 @@ package org.justonce.broker;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import jakarta.jms.ConnectionFactory;
-import org.justonce.application.job.JobSchedule;
-import org.justonce.platform.Log;
-import org.justonce.platform.ReflectionCheck;
+import org.justonce.library.check.ReflectionCheck;
+import org.justonce.log.Log;
+import org.justonce.node.job.JobSchedule;
 
 /** Warns at the start if Artemis' resource adapter lacks a member that is used by reflection. */
 @ApplicationScoped

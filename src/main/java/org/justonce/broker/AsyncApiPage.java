@@ -1,6 +1,6 @@
 package org.justonce.broker;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.servlet.annotation.WebServlet;
 import jakarta.servlet.http.HttpServlet;
@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.justonce.messaging.Destinations;
+import org.justonce.messaging.jms.Destinations;
 
 /**
  * Serves the AsyncAPI document as one file, with the schemas that it shares with the OpenAPI

@@ -1,6 +1,6 @@
 package org.justonce.broker;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
@@ -24,10 +24,10 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
-import org.justonce.messaging.BrokerSession;
+import org.justonce.log.Log;
 import org.justonce.messaging.ConsumedQueue;
-import org.justonce.messaging.Destinations;
-import org.justonce.platform.Log;
+import org.justonce.messaging.jms.BrokerSession;
+import org.justonce.messaging.jms.Destinations;
 
 /** Queries the broker about its destinations. Transaction: none may be active. */
 record BrokerQueries(ConnectionFactory factory) {

@@ -12,7 +12,7 @@ import org.apache.activemq.artemis.api.core.RoutingType;
 import org.apache.activemq.artemis.api.core.SimpleString;
 import org.apache.activemq.artemis.api.core.client.ClientSession;
 import org.justonce.messaging.ConsumedQueue;
-import org.justonce.messaging.Destinations;
+import org.justonce.messaging.jms.Destinations;
 import org.justonce.setting.CheckReport;
 import org.justonce.setting.CheckSettings;
 import org.justonce.setting.Setting;

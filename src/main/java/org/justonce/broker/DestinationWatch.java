@@ -19,13 +19,13 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.eclipse.microprofile.metrics.Tag;
-import org.justonce.application.job.JobSchedule;
+import org.justonce.log.Log;
 import org.justonce.messaging.ConsumedQueue;
-import org.justonce.messaging.ConsumerActivity;
-import org.justonce.messaging.Destinations;
-import org.justonce.messaging.QueueReader;
-import org.justonce.platform.Figures;
-import org.justonce.platform.Log;
+import org.justonce.messaging.inbox.ConsumerActivity;
+import org.justonce.messaging.inbox.QueueReader;
+import org.justonce.messaging.jms.Destinations;
+import org.justonce.metrics.Figures;
+import org.justonce.node.job.JobSchedule;
 
 /** Watches whether this node consumes its queues, and whether the broker may drop messages. */
 @ApplicationScoped

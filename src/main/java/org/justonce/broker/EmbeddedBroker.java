@@ -14,9 +14,9 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.Optional;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
-import org.justonce.application.Configured;
-import org.justonce.application.job.JobSchedule;
-import org.justonce.messaging.Destinations;
+import org.justonce.messaging.jms.Destinations;
+import org.justonce.node.Configured;
+import org.justonce.node.job.JobSchedule;
 import org.justonce.setting.Setting;
 
 /**

@@ -20,12 +20,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
-import org.justonce.application.Configured;
-import org.justonce.application.job.JobSchedule;
-import org.justonce.messaging.BrokerSession;
 import org.justonce.messaging.ConsumedQueue;
 import org.justonce.messaging.DeliveryFailedException;
-import org.justonce.messaging.QueueReader;
+import org.justonce.messaging.inbox.QueueReader;
+import org.justonce.messaging.jms.BrokerSession;
+import org.justonce.node.Configured;
+import org.justonce.node.job.JobSchedule;
 import org.justonce.setting.Setting;
 
 /**

@@ -5,7 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.justonce.platform.Log;
+import org.justonce.log.Log;
 
 /**
  * Runs the embedded broker, and replaces it when it has stopped by itself. Artemis stops when it

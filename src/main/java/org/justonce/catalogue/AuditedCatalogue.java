@@ -1,8 +1,8 @@
 package org.justonce.catalogue;
 
 import jakarta.inject.Inject;
-import org.justonce.application.AmountFormat;
-import org.justonce.platform.NodeSingleton;
+import org.justonce.business.AmountFormat;
+import org.justonce.container.NodeSingleton;
 import org.justonce.security.AuditAction;
 import org.justonce.security.AuditTrail;
 

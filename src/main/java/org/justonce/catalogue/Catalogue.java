@@ -8,11 +8,11 @@ import jakarta.persistence.PersistenceContext;
 import jakarta.transaction.Transactional;
 import java.util.List;
 import java.util.Optional;
-import org.justonce.platform.Database;
 import org.justonce.platform.FieldError;
 import org.justonce.platform.Problem;
-import org.justonce.platform.StoredInstant;
-import org.justonce.platform.StoredText;
+import org.justonce.sql.Database;
+import org.justonce.sql.StoredInstant;
+import org.justonce.text.StoredText;
 
 /**
  * Creates and updates products and records their stock movements. A rejection is returned as a

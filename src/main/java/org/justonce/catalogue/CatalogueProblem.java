@@ -3,8 +3,8 @@ package org.justonce.catalogue;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import org.justonce.platform.Problem;
-import org.justonce.platform.ProblemCatalog;
 import org.justonce.platform.ProblemType;
+import org.justonce.problem.ProblemCatalog;
 
 /** The problem types of requests about products and stock. */
 public enum CatalogueProblem implements ProblemType {

@@ -7,7 +7,7 @@ import jakarta.ejb.Startup;
 import jakarta.ejb.TransactionManagement;
 import jakarta.ejb.TransactionManagementType;
 import jakarta.inject.Inject;
-import org.justonce.platform.Log;
+import org.justonce.log.Log;
 
 /** Logs at startup how to create the first product, if the catalogue is empty. */
 @Singleton

@@ -4,10 +4,10 @@ import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
-import org.justonce.application.json.Nfc;
-import org.justonce.application.json.RequestDocument;
+import org.justonce.node.json.Nfc;
+import org.justonce.node.json.RequestDocument;
 import org.justonce.platform.ProblemException;
-import org.justonce.platform.StoredText;
+import org.justonce.text.StoredText;
 
 /**
  * The command to add units to the stock of a product, or to remove units.

@@ -8,9 +8,9 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Collections;
-import org.justonce.platform.SqlChange;
-import org.justonce.platform.SqlQuery;
-import org.justonce.platform.StoredInstant;
+import org.justonce.dialect.SqlChange;
+import org.justonce.dialect.SqlQuery;
+import org.justonce.sql.StoredInstant;
 
 /**
  * Something that can be ordered, its price, and how many pieces are neither reserved nor sold.

@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.justonce.platform.Database;
-import org.justonce.platform.ListQuery;
-import org.justonce.platform.StoredText;
+import org.justonce.sql.Database;
+import org.justonce.sql.ListQuery;
+import org.justonce.text.StoredText;
 
 /** Read-only queries for products and their stock. They take no locks. */
 @ApplicationScoped

@@ -23,13 +23,13 @@ import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.justonce.application.json.RequestDocument;
-import org.justonce.application.paging.PageRequest;
-import org.justonce.application.paging.PageResponse;
-import org.justonce.application.paging.QueryParameter;
-import org.justonce.application.paging.TextCursor;
 import org.justonce.idempotency.Idempotent;
-import org.justonce.platform.PageLimit;
+import org.justonce.node.json.RequestDocument;
+import org.justonce.node.paging.PageLimit;
+import org.justonce.node.paging.PageRequest;
+import org.justonce.node.paging.PageResponse;
+import org.justonce.node.paging.QueryParameter;
+import org.justonce.node.paging.TextCursor;
 import org.justonce.security.Roles;
 
 /** The REST resource for products and their stock movements. */

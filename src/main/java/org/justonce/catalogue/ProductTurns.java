@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import org.justonce.platform.NodeSingleton;
+import org.justonce.container.NodeSingleton;
 
 /**
  * Limits how many orders of this node compete for one product's row. The others wait here, in the

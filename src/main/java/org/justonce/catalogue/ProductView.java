@@ -1,9 +1,9 @@
 package org.justonce.catalogue;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonObject;
-import org.justonce.application.json.NullableText;
+import org.justonce.node.json.NullableText;
 
 /** A product with its stock, as the API and the console show it. The name may be null. */
 public record ProductView(

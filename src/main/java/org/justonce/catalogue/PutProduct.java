@@ -5,11 +5,11 @@ import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.util.regex.Pattern;
-import org.justonce.application.json.Currencies;
-import org.justonce.application.json.CurrencyCode;
-import org.justonce.application.json.RequestDocument;
+import org.justonce.node.json.Currencies;
+import org.justonce.node.json.CurrencyCode;
+import org.justonce.node.json.RequestDocument;
 import org.justonce.platform.ProblemException;
-import org.justonce.platform.StoredText;
+import org.justonce.text.StoredText;
 
 /**
  * The command to create or update a product.

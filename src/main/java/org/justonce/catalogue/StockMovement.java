@@ -1,6 +1,6 @@
 package org.justonce.catalogue;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonObject;
 import jakarta.persistence.Column;
@@ -11,8 +11,8 @@ import jakarta.persistence.Table;
 import java.io.Serializable;
 import java.time.Instant;
 import java.util.Objects;
-import org.justonce.application.json.NullableText;
-import org.justonce.platform.Identifiers;
+import org.justonce.node.json.NullableText;
+import org.justonce.sql.Identifiers;
 
 /** An immutable record of a stock change that no order caused, such as a delivery or a count. */
 @Entity

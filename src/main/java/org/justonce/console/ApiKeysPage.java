@@ -15,21 +15,21 @@ import java.util.stream.Stream;
 import org.justonce.admin.AuditedApiKeys;
 import org.justonce.admin.CreateApiKey;
 import org.justonce.admin.NewKeys;
-import org.justonce.application.BusinessTime;
-import org.justonce.application.TenantScope;
-import org.justonce.application.paging.ListCursor;
-import org.justonce.application.paging.QueryParameter;
+import org.justonce.business.BusinessTime;
+import org.justonce.business.TenantScope;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.FormDeeds;
 import org.justonce.console.page.FormFields;
 import org.justonce.console.page.PageParameters;
 import org.justonce.console.page.PagedList;
+import org.justonce.node.paging.ListCursor;
+import org.justonce.node.paging.QueryParameter;
 import org.justonce.platform.ProblemException;
-import org.justonce.platform.StoredInstant;
 import org.justonce.security.ApiKeyService;
 import org.justonce.security.ApiKeyView;
 import org.justonce.security.IssuedKey;
 import org.justonce.security.Roles;
+import org.justonce.sql.StoredInstant;
 
 /** The API keys in the console: list, make. */
 @Named("apiKeys")

@@ -13,28 +13,28 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.justonce.admin.DeadLetterFigures;
 import org.justonce.admin.ManualRefunds;
-import org.justonce.application.job.JobReadiness;
 import org.justonce.console.messages.QueuesPage;
 import org.justonce.console.page.Concern;
 import org.justonce.console.page.PageUrls;
+import org.justonce.dialect.StoreFailure;
 import org.justonce.idempotency.FailFastCause;
 import org.justonce.idempotency.FailFastSetting;
 import org.justonce.idempotency.FailFastSwitch;
-import org.justonce.idempotency.IdempotencyRecords;
-import org.justonce.idempotency.RunningKey;
+import org.justonce.idempotency.administration.IdempotencyRecords;
+import org.justonce.idempotency.store.RunningKey;
 import org.justonce.inquiry.Backlog;
 import org.justonce.inquiry.Backlogs;
-import org.justonce.messaging.OutboxRelay;
+import org.justonce.messaging.outbox.OutboxRelay;
+import org.justonce.metrics.Figures;
+import org.justonce.node.job.JobReadiness;
 import org.justonce.outbound.OutboundSwitch;
-import org.justonce.platform.Database;
-import org.justonce.platform.Figures;
-import org.justonce.platform.StoreFailure;
-import org.justonce.platform.StoredInstant;
 import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.PaymentProviders;
 import org.justonce.provider.reconcile.WorkItemStore;
 import org.justonce.recovery.Recoveries;
 import org.justonce.recovery.Recovery;
+import org.justonce.sql.Database;
+import org.justonce.sql.StoredInstant;
 
 /** Finds the technical and business problems that need an operator's attention. */
 @ApplicationScoped

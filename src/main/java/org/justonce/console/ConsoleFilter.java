@@ -12,14 +12,14 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.regex.Pattern;
 import org.justonce.admin.Sender;
-import org.justonce.application.transfer.Transfer;
-import org.justonce.idempotency.UnprotectedCalls;
-import org.justonce.platform.Database;
-import org.justonce.platform.KeyHeader;
-import org.justonce.platform.Log;
-import org.justonce.platform.StoreFailure;
+import org.justonce.dialect.StoreFailure;
+import org.justonce.http.KeyHeader;
+import org.justonce.idempotency.admission.UnprotectedCalls;
+import org.justonce.log.Log;
+import org.justonce.node.transfer.Transfer;
 import org.justonce.security.ConsoleAnswer;
 import org.justonce.security.CurrentCaller;
+import org.justonce.sql.Database;
 import org.primefaces.csp.CspException;
 
 /**

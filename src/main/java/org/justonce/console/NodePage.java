@@ -5,13 +5,13 @@ import jakarta.enterprise.inject.Any;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
-import org.justonce.application.NodeName;
-import org.justonce.application.Version;
-import org.justonce.application.job.JobReadiness;
 import org.justonce.console.page.Chart;
-import org.justonce.idempotency.IdempotencyRecords;
-import org.justonce.idempotency.RunningKey;
-import org.justonce.platform.Outcomes;
+import org.justonce.idempotency.administration.IdempotencyRecords;
+import org.justonce.idempotency.store.RunningKey;
+import org.justonce.metrics.Outcomes;
+import org.justonce.node.NodeName;
+import org.justonce.node.Version;
+import org.justonce.node.job.JobReadiness;
 
 /** The console page with the status of the node that serves it. It needs no database. */
 @Named("node")

@@ -12,20 +12,20 @@ import org.justonce.accounting.journal.JournalQueries;
 import org.justonce.accounting.journal.Statement;
 import org.justonce.accounting.journal.StatementFigure;
 import org.justonce.accounting.report.ReportPeriod;
-import org.justonce.application.BusinessTime;
-import org.justonce.application.paging.Paging;
-import org.justonce.application.paging.Sort;
+import org.justonce.business.BusinessTime;
 import org.justonce.console.orders.DailyChart;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.Chart;
 import org.justonce.console.page.Concern;
 import org.justonce.console.page.ConsolePage;
+import org.justonce.dialect.StoreFailure;
 import org.justonce.inquiry.HourlyStatistic;
 import org.justonce.inquiry.HourlyStatisticsStore;
+import org.justonce.node.paging.Paging;
+import org.justonce.node.paging.Sort;
 import org.justonce.order.query.OrderList;
-import org.justonce.platform.Database;
-import org.justonce.platform.StoreFailure;
 import org.justonce.security.CurrentCaller;
+import org.justonce.sql.Database;
 
 /** The figures on the first page of the console. The page opens also when they cannot be read. */
 @Named("overview")

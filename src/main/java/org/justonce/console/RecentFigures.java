@@ -11,11 +11,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.justonce.application.job.JobSchedule;
 import org.justonce.console.page.Chart;
 import org.justonce.console.page.Labels;
-import org.justonce.platform.Figures;
-import org.justonce.platform.Outcomes;
+import org.justonce.metrics.Figures;
+import org.justonce.metrics.Outcomes;
+import org.justonce.node.job.JobSchedule;
 
 /**
  * How the figures of this node have gone in the last ten minutes, for the console. They are kept in

@@ -5,14 +5,14 @@ import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
 import org.justonce.admin.api.RecordSearch;
-import org.justonce.application.BusinessTime;
-import org.justonce.application.paging.QueryParameter;
+import org.justonce.business.BusinessTime;
 import org.justonce.console.page.Labels;
 import org.justonce.console.page.ListPage;
 import org.justonce.console.page.PageParameters;
-import org.justonce.idempotency.IdempotencyRecords;
-import org.justonce.idempotency.RecordCursor;
-import org.justonce.idempotency.StoredRecord;
+import org.justonce.idempotency.administration.IdempotencyRecords;
+import org.justonce.idempotency.administration.RecordCursor;
+import org.justonce.idempotency.administration.StoredRecord;
+import org.justonce.node.paging.QueryParameter;
 import org.justonce.security.KeyScopes;
 
 /** The idempotency records in the console. */

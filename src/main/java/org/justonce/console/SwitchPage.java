@@ -8,12 +8,12 @@ import org.justonce.admin.FailFastService;
 import org.justonce.admin.SetFailFast;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.ReasonForm;
+import org.justonce.dialect.StoreFailure;
 import org.justonce.idempotency.FailFastCause;
 import org.justonce.idempotency.FailFastMode;
 import org.justonce.idempotency.FailFastSetting;
 import org.justonce.idempotency.FailFastSwitch;
-import org.justonce.platform.Database;
-import org.justonce.platform.StoreFailure;
+import org.justonce.sql.Database;
 
 /** The fail-fast switch in the console. */
 @Named("failFast")

@@ -1,6 +1,6 @@
 package org.justonce.correction;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObject;
@@ -11,11 +11,11 @@ import jakarta.validation.constraints.Size;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
-import org.justonce.application.json.NullableText;
-import org.justonce.application.json.RequestDocument;
+import org.justonce.node.json.NullableText;
+import org.justonce.node.json.RequestDocument;
 import org.justonce.payment.AmountRule;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.StoredText;
+import org.justonce.sql.Identifiers;
+import org.justonce.text.StoredText;
 
 /**
  * An operator's correction of the books. None sends money. Each {@code read} notes its errors in

@@ -11,7 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.justonce.application.Refusal;
+import org.justonce.business.Refusal;
+import org.justonce.container.NodeSingleton;
 import org.justonce.order.Allocations;
 import org.justonce.order.HistoryNote;
 import org.justonce.order.Order;
@@ -36,7 +37,6 @@ import org.justonce.payment.receipt.Receipt;
 import org.justonce.payment.receipt.ReceiptStore;
 import org.justonce.payment.receipt.Reversal;
 import org.justonce.payment.receipt.ReversalAssignment;
-import org.justonce.platform.NodeSingleton;
 
 /**
  * Plans operators' corrections of the books. Repeating a correction changes nothing.

@@ -4,12 +4,12 @@ import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.util.List;
-import org.justonce.application.json.Currencies;
-import org.justonce.application.json.CurrencyCode;
-import org.justonce.application.json.Nfc;
-import org.justonce.application.json.RequestDocument;
+import org.justonce.node.json.Currencies;
+import org.justonce.node.json.CurrencyCode;
+import org.justonce.node.json.Nfc;
+import org.justonce.node.json.RequestDocument;
 import org.justonce.payment.PaymentFact;
-import org.justonce.platform.StoredText;
+import org.justonce.text.StoredText;
 
 /**
  * What an operator has found out about a payment that came without readable data.

@@ -12,7 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.justonce.application.Refusal;
+import org.justonce.business.Refusal;
+import org.justonce.container.NodeSingleton;
 import org.justonce.order.Allocations;
 import org.justonce.order.OrderStore;
 import org.justonce.order.ReceiptBookkeeper;
@@ -26,7 +27,6 @@ import org.justonce.payment.PaymentProblem;
 import org.justonce.payment.PaymentStore;
 import org.justonce.payment.ProviderTenants;
 import org.justonce.payment.receipt.LockedReceipt;
-import org.justonce.platform.NodeSingleton;
 
 /** Plans and runs the merge of a {@link PaymentPair}. Transaction: the caller's. */
 @NodeSingleton

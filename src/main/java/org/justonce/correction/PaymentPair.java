@@ -2,7 +2,7 @@ package org.justonce.correction;
 
 import java.util.List;
 import java.util.Optional;
-import org.justonce.application.Refusal;
+import org.justonce.business.Refusal;
 import org.justonce.payment.Payment;
 import org.justonce.payment.PaymentProblem;
 import org.justonce.payment.receipt.Receipt;

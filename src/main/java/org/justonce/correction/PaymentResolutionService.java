@@ -5,7 +5,8 @@ import jakarta.persistence.PersistenceException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.justonce.application.Refusal;
+import org.justonce.business.Refusal;
+import org.justonce.container.NodeSingleton;
 import org.justonce.order.Allocations;
 import org.justonce.order.Order;
 import org.justonce.order.OrderHistory;
@@ -33,8 +34,7 @@ import org.justonce.payment.receipt.LockedReceipt;
 import org.justonce.payment.receipt.Receipt;
 import org.justonce.payment.receipt.ReceiptPart;
 import org.justonce.platform.FieldError;
-import org.justonce.platform.NodeSingleton;
-import org.justonce.platform.StoredInstant;
+import org.justonce.sql.StoredInstant;
 
 /**
  * Plans operators' decisions about unapplied payments. The same decision again changes nothing and

@@ -1,6 +1,6 @@
 package org.justonce.correction;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonObject;
 import jakarta.validation.constraints.Min;
@@ -10,10 +10,10 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.justonce.application.json.RequestDocument;
+import org.justonce.node.json.RequestDocument;
 import org.justonce.payment.AmountRule;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.StoredText;
+import org.justonce.sql.Identifiers;
+import org.justonce.text.StoredText;
 
 /**
  * The part of a split payment that goes to one order.

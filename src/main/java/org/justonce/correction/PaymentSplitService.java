@@ -9,9 +9,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.justonce.application.AmountFormat;
-import org.justonce.application.Refusal;
-import org.justonce.application.TenantScope;
+import org.justonce.business.AmountFormat;
+import org.justonce.business.Refusal;
+import org.justonce.business.TenantScope;
+import org.justonce.container.NodeSingleton;
 import org.justonce.order.Allocations;
 import org.justonce.order.Order;
 import org.justonce.order.OrderProblem;
@@ -31,8 +32,7 @@ import org.justonce.payment.PaymentView;
 import org.justonce.payment.ResolutionAction;
 import org.justonce.payment.receipt.LockedReceipt;
 import org.justonce.payment.receipt.Receipt;
-import org.justonce.platform.NodeSingleton;
-import org.justonce.platform.StoredInstant;
+import org.justonce.sql.StoredInstant;
 
 /**
  * Divides an unapplied payment (one that has paid no order) among orders: all shares are applied,

@@ -3,7 +3,8 @@ package org.justonce.correction;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
-import org.justonce.application.Refusal;
+import org.justonce.business.Refusal;
+import org.justonce.container.NodeSingleton;
 import org.justonce.order.Order;
 import org.justonce.order.OrderStore;
 import org.justonce.order.ReceiptBookkeeper;
@@ -20,7 +21,6 @@ import org.justonce.payment.ProviderTenants;
 import org.justonce.payment.receipt.LockedReceipt;
 import org.justonce.payment.receipt.Receipt;
 import org.justonce.payment.receipt.ReceiptStore;
-import org.justonce.platform.NodeSingleton;
 
 /**
  * Records a payment that has no order yet, such as one transfer for two invoices. It is unapplied,

@@ -1,7 +1,7 @@
 package org.justonce.correction;
 
 import java.util.List;
-import org.justonce.application.Refusal;
+import org.justonce.business.Refusal;
 import org.justonce.order.plan.PlanResult;
 import org.justonce.payment.PaymentView;
 import org.justonce.platform.FieldError;

@@ -1,13 +1,13 @@
 package org.justonce.endpoint;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
-import org.justonce.application.json.NullableText;
+import org.justonce.node.json.NullableText;
 
 /**
  * One attempt to deliver an event to a webhook endpoint.

@@ -1,12 +1,12 @@
 package org.justonce.endpoint;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonObject;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
-import org.justonce.application.json.NullableText;
+import org.justonce.node.json.NullableText;
 
 /**
  * The delivery of one event to one webhook endpoint.

@@ -13,10 +13,10 @@ import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.metrics.Metadata;
 import org.eclipse.microprofile.metrics.Tag;
-import org.justonce.application.job.JobSchedule;
+import org.justonce.metrics.Meters;
+import org.justonce.node.job.JobSchedule;
 import org.justonce.outbound.OutboundProxy;
 import org.justonce.outbound.OutboundSwitch;
-import org.justonce.platform.Meters;
 
 /** The job that polls for due webhook deliveries and sends them. It runs on every node. */
 @ApplicationScoped

@@ -6,9 +6,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.justonce.messaging.WaitingEvent;
-import org.justonce.platform.Database;
-import org.justonce.platform.SqlQuery;
+import org.justonce.dialect.SqlQuery;
+import org.justonce.messaging.outbox.WaitingEvent;
+import org.justonce.sql.Database;
 
 /**
  * The queue of deliveries to one webhook endpoint, in the table {@code webhook_delivery}. A

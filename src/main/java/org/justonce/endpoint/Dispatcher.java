@@ -12,8 +12,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
-import org.justonce.platform.CallContext;
-import org.justonce.platform.Log;
+import org.justonce.log.CallContext;
+import org.justonce.log.Log;
 
 /**
  * Schedules this node's webhook deliveries so that endpoints do not delay each other. Each endpoint

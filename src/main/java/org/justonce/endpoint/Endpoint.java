@@ -1,13 +1,13 @@
 package org.justonce.endpoint;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
-import org.justonce.application.json.NullableText;
+import org.justonce.node.json.NullableText;
 
 /**
  * A webhook endpoint: a URL to which a tenant's events are posted.

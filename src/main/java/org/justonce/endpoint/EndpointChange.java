@@ -1,7 +1,7 @@
 package org.justonce.endpoint;
 
 import java.util.List;
-import org.justonce.application.json.RequestDocument;
+import org.justonce.node.json.RequestDocument;
 import org.justonce.order.event.WebhookEventQueue;
 import org.justonce.platform.ProblemException;
 

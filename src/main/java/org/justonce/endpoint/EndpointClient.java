@@ -29,8 +29,8 @@ import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 import org.apache.hc.core5.io.CloseMode;
 import org.justonce.outbound.OutboundClients;
 import org.justonce.outbound.OutboundProxy;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.StoredInstant;
+import org.justonce.sql.Identifiers;
+import org.justonce.sql.StoredInstant;
 
 /**
  * The HTTP client for outbound webhooks. Each call makes one attempt to post one signed event.

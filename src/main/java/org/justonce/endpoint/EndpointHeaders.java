@@ -7,7 +7,7 @@ import java.util.StringJoiner;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
-import org.justonce.application.json.RequestDocument;
+import org.justonce.node.json.RequestDocument;
 
 /**
  * The custom HTTP headers that a webhook endpoint gets with each event, stored as one {@code

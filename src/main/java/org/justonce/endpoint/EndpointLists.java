@@ -3,8 +3,8 @@ package org.justonce.endpoint;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.core.Response;
-import org.justonce.application.TenantScope;
-import org.justonce.application.paging.QueryParameter;
+import org.justonce.business.TenantScope;
+import org.justonce.node.paging.QueryParameter;
 import org.justonce.platform.ProblemException;
 
 /**

@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.justonce.platform.Database;
-import org.justonce.platform.Log;
-import org.justonce.platform.PurgeRule;
-import org.justonce.platform.SqlQuery;
+import org.justonce.dialect.PurgeRule;
+import org.justonce.dialect.SqlQuery;
+import org.justonce.log.Log;
+import org.justonce.sql.Database;
 
 /** Periodic maintenance of webhook endpoints. Transaction: a new one for each method. */
 @ApplicationScoped

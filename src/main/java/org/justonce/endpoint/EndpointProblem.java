@@ -2,9 +2,9 @@ package org.justonce.endpoint;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
-import org.justonce.platform.ProblemCatalog;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.ProblemType;
+import org.justonce.problem.ProblemCatalog;
 
 /** The problem types of the webhook endpoint API. */
 public enum EndpointProblem implements ProblemType {

@@ -6,11 +6,11 @@ import jakarta.transaction.Transactional;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.justonce.application.TenantScope;
-import org.justonce.platform.Database;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.ListQuery;
+import org.justonce.business.TenantScope;
 import org.justonce.platform.ProblemException;
+import org.justonce.sql.Database;
+import org.justonce.sql.Identifiers;
+import org.justonce.sql.ListQuery;
 
 /**
  * Read-only queries for webhook endpoints and their deliveries, attempts and resends. Lists are

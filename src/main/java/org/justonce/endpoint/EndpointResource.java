@@ -1,6 +1,6 @@
 package org.justonce.endpoint;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.RequestScoped;
@@ -21,12 +21,12 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.time.Duration;
-import org.justonce.application.TenantScope;
-import org.justonce.application.json.RequestDocument;
-import org.justonce.application.json.RequestDocumentReader;
-import org.justonce.application.json.SecretOverlap;
+import org.justonce.business.TenantScope;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.idempotency.ShownOnce;
+import org.justonce.node.json.RequestDocument;
+import org.justonce.node.json.RequestDocumentReader;
+import org.justonce.node.json.SecretOverlap;
 import org.justonce.outbound.OutboundSwitch;
 import org.justonce.platform.CallerTenant;
 import org.justonce.security.Roles;

@@ -1,6 +1,6 @@
 package org.justonce.endpoint;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -11,13 +11,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import org.justonce.application.TenantScope;
-import org.justonce.messaging.WaitingEvent;
-import org.justonce.platform.Database;
+import org.justonce.business.TenantScope;
+import org.justonce.messaging.outbox.WaitingEvent;
 import org.justonce.platform.FieldError;
-import org.justonce.platform.Identifiers;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
+import org.justonce.sql.Database;
+import org.justonce.sql.Identifiers;
 
 /**
  * Creates, updates and deletes webhook endpoints.

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
-import org.justonce.application.Configured;
+import org.justonce.node.Configured;
 import org.justonce.setting.Setting;
 
 /** The settings of outbound webhooks. An invalid setting makes application startup fail. */

@@ -1,10 +1,10 @@
 package org.justonce.endpoint;
 
 import java.time.Instant;
-import org.justonce.application.json.RequestDocument;
-import org.justonce.application.json.TimestampField;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.StoredInstant;
+import org.justonce.node.json.RequestDocument;
+import org.justonce.node.json.TimestampField;
+import org.justonce.sql.Identifiers;
+import org.justonce.sql.StoredInstant;
 
 /**
  * Selects the events to resend: one event, or all events of a time span.

@@ -8,11 +8,11 @@ import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.function.ToDoubleFunction;
-import org.justonce.application.Configured;
-import org.justonce.application.job.JobSchedule;
+import org.justonce.background.MeasuredPurge;
+import org.justonce.metrics.Figures;
+import org.justonce.node.Configured;
+import org.justonce.node.job.JobSchedule;
 import org.justonce.outbound.OutboundSwitch;
-import org.justonce.platform.Figures;
-import org.justonce.platform.MeasuredPurge;
 import org.justonce.setting.Setting;
 
 /** The jobs that give up overdue webhooks, update endpoint metrics and purge old deliveries. */

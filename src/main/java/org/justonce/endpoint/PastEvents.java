@@ -9,10 +9,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.justonce.application.TenantScope;
-import org.justonce.messaging.WaitingEvent;
-import org.justonce.platform.Database;
-import org.justonce.platform.ListQuery;
+import org.justonce.business.TenantScope;
+import org.justonce.messaging.outbox.WaitingEvent;
+import org.justonce.sql.Database;
+import org.justonce.sql.ListQuery;
 
 /** Reads outbox events to resend them. A "stream" is an order id. Transaction: mandatory. */
 record PastEvents(Database database) {

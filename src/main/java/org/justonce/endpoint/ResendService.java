@@ -8,13 +8,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.justonce.application.Configured;
-import org.justonce.application.TenantScope;
-import org.justonce.messaging.WaitingEvent;
-import org.justonce.platform.Database;
-import org.justonce.platform.Identifiers;
+import org.justonce.business.TenantScope;
+import org.justonce.messaging.outbox.WaitingEvent;
+import org.justonce.node.Configured;
 import org.justonce.platform.ProblemException;
 import org.justonce.setting.Setting;
+import org.justonce.sql.Database;
+import org.justonce.sql.Identifiers;
 
 /**
  * Starts and advances resends of past events, which keep their ids and bodies. A time span is

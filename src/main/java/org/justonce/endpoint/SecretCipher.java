@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.justonce.platform.Sha256;
+import org.justonce.text.Sha256;
 
 /**
  * Encrypts the stored secrets and headers of webhook endpoints, as JWE with AES-256-GCM. The first

@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.justonce.application.WebhookSignature;
+import org.justonce.node.http.WebhookSignature;
 
 /**
  * The signing secrets of a webhook endpoint: the newest secret, and older secrets that stay valid

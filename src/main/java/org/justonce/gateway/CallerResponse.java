@@ -14,11 +14,11 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.justonce.application.transfer.ConnectionAborter;
-import org.justonce.idempotency.Patience;
-import org.justonce.idempotency.StoredAnswer;
-import org.justonce.idempotency.StoredAnswer.Header;
-import org.justonce.platform.Log;
+import org.justonce.idempotency.admission.Patience;
+import org.justonce.idempotency.store.StoredAnswer;
+import org.justonce.idempotency.store.StoredAnswer.Header;
+import org.justonce.log.Log;
+import org.justonce.node.transfer.ConnectionAborter;
 import org.justonce.platform.ProblemException;
 
 /** Writes an upstream service's response to the gateway's caller, with rewritten headers. */

@@ -17,7 +17,7 @@ import org.apache.james.mime4j.stream.EntityState;
 import org.apache.james.mime4j.stream.MimeConfig;
 import org.apache.james.mime4j.stream.MimeTokenStream;
 import org.apache.james.mime4j.stream.RecursionMode;
-import org.justonce.platform.Sha256;
+import org.justonce.text.Sha256;
 
 /**
  * Hashes a request body in a canonical form, so that a client may serialize its retry differently.

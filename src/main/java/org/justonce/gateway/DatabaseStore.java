@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.justonce.idempotency.IdempotencyStore;
-import org.justonce.idempotency.IdempotencyStore.ClaimResult;
-import org.justonce.idempotency.KeyClaim;
-import org.justonce.idempotency.RecordId;
-import org.justonce.idempotency.StoredAnswer;
+import org.justonce.idempotency.key.RecordId;
+import org.justonce.idempotency.store.IdempotencyStore;
+import org.justonce.idempotency.store.IdempotencyStore.ClaimResult;
+import org.justonce.idempotency.store.KeyClaim;
+import org.justonce.idempotency.store.StoredAnswer;
 
 /**
  * Stores the gateway's idempotency records in the same table as the API's records.

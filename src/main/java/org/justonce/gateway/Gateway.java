@@ -9,20 +9,20 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import org.eclipse.microprofile.config.Config;
-import org.justonce.application.Configured;
-import org.justonce.application.job.JobSchedule;
+import org.justonce.container.NodeSingleton;
 import org.justonce.idempotency.FailFastCause;
 import org.justonce.idempotency.FailFastSwitch;
 import org.justonce.idempotency.KeyRules;
+import org.justonce.log.Log;
+import org.justonce.metrics.Figures;
+import org.justonce.metrics.Meters;
+import org.justonce.node.Configured;
+import org.justonce.node.job.JobSchedule;
 import org.justonce.outbound.OutboundProxy;
-import org.justonce.platform.CommonProblem;
-import org.justonce.platform.FairQueue;
-import org.justonce.platform.Figures;
-import org.justonce.platform.Log;
-import org.justonce.platform.Meters;
-import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.ProblemException;
+import org.justonce.problem.CommonProblem;
 import org.justonce.setting.Setting;
+import org.justonce.throttle.FairQueue;
 
 /** The routes and idempotency store of the gateway, a reverse proxy that deduplicates requests. */
 @NodeSingleton

@@ -7,16 +7,16 @@ import java.util.Optional;
 import java.util.Set;
 import org.justonce.gateway.RouteMetrics.Outcome;
 import org.justonce.idempotency.IdempotencyProblem;
-import org.justonce.idempotency.IdempotencyStore.ClaimResult;
-import org.justonce.idempotency.KeyClaim;
 import org.justonce.idempotency.KeyRules;
-import org.justonce.idempotency.Patience;
-import org.justonce.idempotency.StoredAnswer;
-import org.justonce.idempotency.StoredAnswer.Header;
-import org.justonce.platform.CommonProblem;
+import org.justonce.idempotency.admission.Patience;
+import org.justonce.idempotency.store.IdempotencyStore.ClaimResult;
+import org.justonce.idempotency.store.KeyClaim;
+import org.justonce.idempotency.store.StoredAnswer;
+import org.justonce.idempotency.store.StoredAnswer.Header;
 import org.justonce.platform.KeyAction;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
+import org.justonce.problem.CommonProblem;
 
 /**
  * Handles one gateway request that has an idempotency key: forwards, replays or rejects it.

@@ -2,8 +2,8 @@ package org.justonce.gateway;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
-import org.justonce.platform.ProblemCatalog;
 import org.justonce.platform.ProblemType;
+import org.justonce.problem.ProblemCatalog;
 
 /** The problem types for failures between the gateway (a reverse proxy) and its upstreams. */
 enum GatewayProblem implements ProblemType {

@@ -13,18 +13,18 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import org.justonce.application.transfer.ConnectionAborter;
-import org.justonce.application.transfer.Transfer;
-import org.justonce.idempotency.KeyClaim;
+import org.justonce.http.KeyHeader;
+import org.justonce.http.RequestBody;
 import org.justonce.idempotency.KeyRules;
-import org.justonce.idempotency.StoredAnswer;
+import org.justonce.idempotency.store.KeyClaim;
+import org.justonce.idempotency.store.StoredAnswer;
+import org.justonce.node.http.ProblemResponse;
+import org.justonce.node.transfer.ConnectionAborter;
+import org.justonce.node.transfer.Transfer;
 import org.justonce.outbound.OutboundSwitch;
-import org.justonce.platform.CommonProblem;
-import org.justonce.platform.KeyHeader;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
-import org.justonce.platform.ProblemResponse;
-import org.justonce.platform.RequestBody;
+import org.justonce.problem.CommonProblem;
 
 /**
  * The gateway's entry point. It finds the route, authenticates the caller and reads the body. A

@@ -3,11 +3,11 @@ package org.justonce.gateway;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import org.justonce.idempotency.IdempotencyStore;
-import org.justonce.idempotency.IdempotencyStore.ClaimResult;
-import org.justonce.idempotency.KeyClaim;
-import org.justonce.idempotency.RecordId;
-import org.justonce.idempotency.StoredAnswer;
+import org.justonce.idempotency.key.RecordId;
+import org.justonce.idempotency.store.IdempotencyStore;
+import org.justonce.idempotency.store.IdempotencyStore.ClaimResult;
+import org.justonce.idempotency.store.KeyClaim;
+import org.justonce.idempotency.store.StoredAnswer;
 
 /**
  * Stores the gateway's leased idempotency keys and their responses. The states are those of {@link

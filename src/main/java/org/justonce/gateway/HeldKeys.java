@@ -10,14 +10,14 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.justonce.idempotency.IdempotencyProblem;
-import org.justonce.idempotency.IdempotencyStore.ClaimResult;
-import org.justonce.idempotency.KeyClaim;
-import org.justonce.idempotency.RecordId;
-import org.justonce.idempotency.StoredAnswer;
-import org.justonce.platform.CommonProblem;
-import org.justonce.platform.Log;
-import org.justonce.platform.Outage;
+import org.justonce.idempotency.key.RecordId;
+import org.justonce.idempotency.store.IdempotencyStore.ClaimResult;
+import org.justonce.idempotency.store.KeyClaim;
+import org.justonce.idempotency.store.StoredAnswer;
+import org.justonce.log.Log;
+import org.justonce.log.Outage;
 import org.justonce.platform.ProblemException;
+import org.justonce.problem.CommonProblem;
 
 /**
  * The idempotency keys that this gateway node has leased. This class renews their leases and

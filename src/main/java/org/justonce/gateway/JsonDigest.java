@@ -1,7 +1,7 @@
 package org.justonce.gateway;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonException;
 import jakarta.json.stream.JsonParser;
@@ -14,7 +14,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
-import org.justonce.platform.Sha256;
+import org.justonce.text.Sha256;
 
 /**
  * Hashes one JSON document. The hash of a value covers its kind, and its text or the hashes of its

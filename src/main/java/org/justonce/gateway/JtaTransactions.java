@@ -12,9 +12,9 @@ import jakarta.transaction.SystemException;
 import jakarta.transaction.UserTransaction;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.justonce.idempotency.IdempotencyStore;
-import org.justonce.platform.Log;
-import org.justonce.platform.NodeSingleton;
+import org.justonce.container.NodeSingleton;
+import org.justonce.idempotency.store.IdempotencyStore;
+import org.justonce.log.Log;
 
 /** Runs each {@link DatabaseStore} operation in a new JTA transaction; none may be active yet. */
 @NodeSingleton

@@ -10,11 +10,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.justonce.gateway.RedisDurability.Write;
 import org.justonce.idempotency.DownstreamKey;
-import org.justonce.idempotency.Fingerprint;
-import org.justonce.idempotency.IdempotencyStore.ClaimResult;
-import org.justonce.idempotency.KeyClaim;
-import org.justonce.idempotency.RecordId;
-import org.justonce.idempotency.StoredAnswer;
+import org.justonce.idempotency.key.Fingerprint;
+import org.justonce.idempotency.key.RecordId;
+import org.justonce.idempotency.store.IdempotencyStore.ClaimResult;
+import org.justonce.idempotency.store.KeyClaim;
+import org.justonce.idempotency.store.StoredAnswer;
 
 /**
  * Stores the gateway's idempotency records in Redis. Each idempotency key has up to three expiring

@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.justonce.gateway.RouteMetrics.Outcome;
-import org.justonce.idempotency.StoredAnswer;
-import org.justonce.platform.KeyHeader;
+import org.justonce.http.KeyHeader;
+import org.justonce.idempotency.store.StoredAnswer;
 
 /**
  * Relays a service's response to one caller. A small, quick response is buffered and returned, so

@@ -15,12 +15,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.justonce.http.RequestContext;
 import org.justonce.idempotency.DownstreamKey;
-import org.justonce.idempotency.RecordId;
-import org.justonce.idempotency.StoredAnswer.Header;
-import org.justonce.platform.CallContext;
-import org.justonce.platform.RequestContext;
-import org.justonce.platform.TraceContext;
+import org.justonce.idempotency.key.RecordId;
+import org.justonce.idempotency.store.StoredAnswer.Header;
+import org.justonce.log.CallContext;
+import org.justonce.log.TraceContext;
 import org.justonce.security.ApiKeyText;
 
 /** Builds the gateway's upstream requests from a caller's request, with filtered headers. */

@@ -15,10 +15,10 @@ import org.apache.commons.io.IOUtils;
 import org.apache.hc.client5.http.classic.methods.HttpUriRequestBase;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.justonce.gateway.NoResponseException.Kind;
-import org.justonce.idempotency.StoredAnswer;
-import org.justonce.idempotency.StoredAnswer.Header;
-import org.justonce.platform.KeyHeader;
-import org.justonce.platform.Log;
+import org.justonce.http.KeyHeader;
+import org.justonce.idempotency.store.StoredAnswer;
+import org.justonce.idempotency.store.StoredAnswer.Header;
+import org.justonce.log.Log;
 
 /** An upstream response whose headers have arrived. Reading buffers the body up to a limit. */
 final class ServiceResponse implements AutoCloseable {

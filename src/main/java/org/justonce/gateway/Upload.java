@@ -14,10 +14,10 @@ import java.util.function.Supplier;
 import org.apache.commons.io.IOUtils;
 import org.apache.commons.io.input.CloseShieldInputStream;
 import org.justonce.idempotency.IdempotencyProblem;
-import org.justonce.platform.CommonProblem;
-import org.justonce.platform.FairQueue;
-import org.justonce.platform.Log;
+import org.justonce.log.Log;
 import org.justonce.platform.ProblemException;
+import org.justonce.problem.CommonProblem;
+import org.justonce.throttle.FairQueue;
 
 /**
  * A request body, received completely before its idempotency key is claimed. It is held in memory

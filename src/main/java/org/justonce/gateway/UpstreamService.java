@@ -6,10 +6,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.justonce.idempotency.IdempotencyProblem;
-import org.justonce.idempotency.StoredAnswer;
-import org.justonce.platform.FairQueue;
-import org.justonce.platform.Log;
+import org.justonce.idempotency.store.StoredAnswer;
+import org.justonce.log.Log;
 import org.justonce.platform.ProblemException;
+import org.justonce.throttle.FairQueue;
 
 /** The upstream service of a gateway route, with its HTTP client, concurrency limit and metrics. */
 final class UpstreamService implements AutoCloseable {

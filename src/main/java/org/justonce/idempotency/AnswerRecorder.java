@@ -21,10 +21,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
-import org.justonce.platform.AnswerException;
+import org.justonce.container.StandaloneMode;
+import org.justonce.idempotency.response.BoundedBuffer;
+import org.justonce.idempotency.response.FinishedResponse;
+import org.justonce.idempotency.response.GzipCoding;
+import org.justonce.idempotency.response.ServletOutput;
+import org.justonce.idempotency.response.StoredHeaders;
+import org.justonce.idempotency.store.StoredAnswer;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
-import org.justonce.platform.StandaloneMode;
+import org.justonce.problem.AnswerException;
 
 /**
  * Completes the record that {@link IdempotencyFilter} has claimed: buffers the response, stores it,
@@ -56,7 +62,7 @@ public class AnswerRecorder implements ContainerResponseFilter, WriterIntercepto
     responsesMayBeRewritten = own.isUnsatisfied();
   }
 
-  int maxResponseBytes() {
+  public int maxResponseBytes() {
     return maxResponseBytes;
   }
 

@@ -4,13 +4,13 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import org.justonce.platform.CommonProblem;
-import org.justonce.platform.Outcome;
-import org.justonce.platform.OutcomeCatalog;
+import org.justonce.metrics.Outcome;
+import org.justonce.metrics.OutcomeCatalog;
 import org.justonce.platform.ProblemType;
+import org.justonce.problem.CommonProblem;
 
 /** What the API layer makes of a call of a protected operation. */
-enum ApiOutcome implements Outcome {
+public enum ApiOutcome implements Outcome {
   /** It ran, and its answer is recorded. */
   FIRST(null),
   /** It got the answer that its key had before. */

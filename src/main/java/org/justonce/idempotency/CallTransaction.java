@@ -14,16 +14,21 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
-import org.justonce.platform.CommonProblem;
-import org.justonce.platform.Database;
-import org.justonce.platform.EmptyPool;
-import org.justonce.platform.Log;
-import org.justonce.platform.MixedResources;
-import org.justonce.platform.NodeSingleton;
+import org.justonce.container.NodeSingleton;
+import org.justonce.container.SetupException;
+import org.justonce.dialect.StoreFailure;
+import org.justonce.idempotency.key.RecordId;
+import org.justonce.idempotency.store.IdempotencyStore;
+import org.justonce.idempotency.store.KeyClaim;
+import org.justonce.idempotency.store.OperationNotWrittenException;
+import org.justonce.idempotency.store.StoredAnswer;
+import org.justonce.log.Log;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
-import org.justonce.platform.SetupException;
-import org.justonce.platform.StoreFailure;
+import org.justonce.problem.CommonProblem;
+import org.justonce.sql.Database;
+import org.justonce.sql.EmptyPool;
+import org.justonce.transaction.MixedResources;
 
 /**
  * The transaction of the calling thread's protected call, in which the operation works: begun with

@@ -2,7 +2,8 @@ package org.justonce.idempotency;
 
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Optional;
-import org.justonce.platform.Sha256;
+import org.justonce.idempotency.key.RecordId;
+import org.justonce.text.Sha256;
 
 /**
  * The key under which a protected operation asks another system: the same for every try of one

@@ -14,7 +14,7 @@ import java.util.Optional;
 @Table(name = "fail_fast_switch")
 public class FailFastSetting {
 
-  static final int ID = 1;
+  public static final int ID = 1;
 
   @Id private int id;
 
@@ -36,7 +36,7 @@ public class FailFastSetting {
   protected FailFastSetting() {}
 
   /** As it was read; all but the mode are null before the first change. */
-  FailFastSetting(FailFastMode mode, String reason, String changedBy, Instant changedAt) {
+  public FailFastSetting(FailFastMode mode, String reason, String changedBy, Instant changedAt) {
     this.id = ID;
     this.mode = mode;
     this.reason = reason;

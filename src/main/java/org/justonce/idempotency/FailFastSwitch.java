@@ -9,11 +9,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
-import org.justonce.platform.CommonProblem;
-import org.justonce.platform.EmptyPool;
-import org.justonce.platform.Log;
-import org.justonce.platform.NodeSingleton;
+import org.justonce.container.NodeSingleton;
+import org.justonce.idempotency.administration.FailFastSettings;
+import org.justonce.log.Log;
 import org.justonce.platform.ProblemException;
+import org.justonce.problem.CommonProblem;
+import org.justonce.sql.EmptyPool;
 
 /**
  * Closes the protected operations of this node, with a key or without, at no cost for the store:

@@ -16,13 +16,29 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.justonce.idempotency.IdempotencyStore.ClaimResult;
-import org.justonce.platform.CallContext;
+import org.justonce.http.KeyHeader;
+import org.justonce.http.RequestBody;
+import org.justonce.idempotency.admission.KeyConflicts;
+import org.justonce.idempotency.admission.Patience;
+import org.justonce.idempotency.admission.WaitingCallers;
+import org.justonce.idempotency.key.Credentials;
+import org.justonce.idempotency.key.Fingerprint;
+import org.justonce.idempotency.key.Fingerprints;
+import org.justonce.idempotency.key.IdempotencyKey;
+import org.justonce.idempotency.key.RecordId;
+import org.justonce.idempotency.operation.ProtectedOperation;
+import org.justonce.idempotency.operation.ProtectedOperations;
+import org.justonce.idempotency.response.ServletOutput;
+import org.justonce.idempotency.store.IdempotencyStore.ClaimResult;
+import org.justonce.idempotency.store.JpaIdempotencyStore;
+import org.justonce.idempotency.store.KeyClaim;
+import org.justonce.idempotency.store.RecentAnswers;
+import org.justonce.idempotency.store.RunningKeys;
+import org.justonce.idempotency.store.StoredAnswer;
+import org.justonce.log.CallContext;
+import org.justonce.metrics.Outcomes;
 import org.justonce.platform.CallerTenant;
-import org.justonce.platform.KeyHeader;
-import org.justonce.platform.Outcomes;
 import org.justonce.platform.ProblemException;
-import org.justonce.platform.RequestBody;
 
 /**
  * The API layer: persists an {@link IdempotencyRecord} for each tenant and key, so that a request

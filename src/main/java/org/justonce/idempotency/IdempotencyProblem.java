@@ -3,9 +3,9 @@ package org.justonce.idempotency;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import org.justonce.platform.KeyAction;
-import org.justonce.platform.ProblemCatalog;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.ProblemType;
+import org.justonce.problem.ProblemCatalog;
 
 /** Problems of the API layer. */
 public enum IdempotencyProblem implements ProblemType {

@@ -15,8 +15,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
-import org.justonce.idempotency.IdempotencyStore.ClaimResult;
-import org.justonce.platform.StoredInstant;
+import org.justonce.idempotency.key.Fingerprint;
+import org.justonce.idempotency.key.RecordId;
+import org.justonce.idempotency.store.IdempotencyStore.ClaimResult;
+import org.justonce.idempotency.store.KeyClaim;
+import org.justonce.idempotency.store.RecordRows;
+import org.justonce.idempotency.store.StoredAnswer;
+import org.justonce.sql.StoredInstant;
 
 /**
  * The stored state of one idempotency key: which request it belongs to, and that request's
@@ -81,7 +86,7 @@ public class IdempotencyRecord {
   protected IdempotencyRecord() {}
 
   /** Copies the columns that the rules need from a row of {@link RecordRows}. */
-  IdempotencyRecord(ResultSet row) throws SQLException {
+  public IdempotencyRecord(ResultSet row) throws SQLException {
     fingerprint = row.getString("fingerprint");
     state = State.valueOf(row.getString("state"));
     owner = row.getString("owner");
@@ -94,7 +99,7 @@ public class IdempotencyRecord {
   }
 
   /** Returns the record that gives the key to this claim, if the store can write it. */
-  static IdempotencyRecord claimedBy(KeyClaim claim) {
+  public static IdempotencyRecord claimedBy(KeyClaim claim) {
     IdempotencyRecord record = new IdempotencyRecord();
     record.tenant = claim.id().tenant();
     record.idempotencyKey = claim.id().key();
@@ -105,7 +110,7 @@ public class IdempotencyRecord {
   }
 
   /** Ends the claim, and keeps the response for all retries. */
-  void complete(StoredAnswer response) {
+  public void complete(StoredAnswer response) {
     state = State.COMPLETED;
     owner = null;
     status = response.status();
@@ -119,7 +124,7 @@ public class IdempotencyRecord {
    * @return empty if the claim may take the key over: the record has expired, or the claim retries
    *     a request whose lease has ended
    */
-  Optional<ClaimResult> compare(KeyClaim claim) {
+  public Optional<ClaimResult> compare(KeyClaim claim) {
     boolean sameRequest = fingerprint().isSameAs(claim.fingerprint());
     boolean otherRequest = !sameRequest && fingerprint().isComparableTo(claim.fingerprint());
     if (leaseUntil != null && leaseUntil.isAfter(readAt)) {
@@ -137,7 +142,7 @@ public class IdempotencyRecord {
   /**
    * Returns the response to replay; empty if the request has none yet, or the record has expired.
    */
-  Optional<ClaimResult.Completed> response() {
+  public Optional<ClaimResult.Completed> response() {
     if (state != State.COMPLETED || isExpired()) {
       return Optional.empty();
     }
@@ -152,39 +157,39 @@ public class IdempotencyRecord {
     return !expiresAt.isAfter(readAt);
   }
 
-  boolean isHeldBy(KeyClaim claim) {
+  public boolean isHeldBy(KeyClaim claim) {
     return claim.owner().equals(owner);
   }
 
-  void setReadAt(Instant databaseTime) {
+  public void setReadAt(Instant databaseTime) {
     readAt = databaseTime;
   }
 
-  RecordId id() {
+  public RecordId id() {
     return new RecordId(tenant, idempotencyKey);
   }
 
-  Fingerprint fingerprint() {
+  public Fingerprint fingerprint() {
     return new Fingerprint(fingerprint);
   }
 
-  State state() {
+  public State state() {
     return state;
   }
 
-  String owner() {
+  public String owner() {
     return owner;
   }
 
-  Integer status() {
+  public Integer status() {
     return status;
   }
 
-  String headers() {
+  public String headers() {
     return headers;
   }
 
-  byte[] body() {
+  public byte[] body() {
     return body;
   }
 

@@ -10,8 +10,8 @@ import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.container.ContainerResponseFilter;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.ext.Provider;
+import org.justonce.http.KeyHeader;
 import org.justonce.platform.KeyAction;
-import org.justonce.platform.KeyHeader;
 import org.justonce.platform.Problem;
 
 /**

@@ -7,9 +7,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.justonce.platform.CallContext;
-import org.justonce.platform.KeyHeader;
-import org.justonce.platform.NodeSingleton;
+import org.justonce.container.NodeSingleton;
+import org.justonce.http.KeyHeader;
+import org.justonce.idempotency.admission.KeyConflicts;
+import org.justonce.idempotency.admission.Patience;
+import org.justonce.idempotency.admission.WaitingCallers;
+import org.justonce.idempotency.key.Credentials;
+import org.justonce.idempotency.key.Fingerprint;
+import org.justonce.idempotency.key.Fingerprints;
+import org.justonce.idempotency.key.IdempotencyKey;
+import org.justonce.idempotency.key.RecordId;
+import org.justonce.idempotency.operation.ProtectedOperation;
+import org.justonce.idempotency.operation.ProtectedOperations;
+import org.justonce.idempotency.store.KeyClaim;
+import org.justonce.idempotency.store.Tombstones;
+import org.justonce.log.CallContext;
 import org.justonce.platform.ProblemException;
 
 /**

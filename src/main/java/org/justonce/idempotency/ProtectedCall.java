@@ -4,8 +4,12 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.container.ContainerResponseContext;
 import java.time.Duration;
 import java.util.Optional;
-import org.justonce.platform.FairQueue;
+import org.justonce.idempotency.key.RecordId;
+import org.justonce.idempotency.operation.ProtectedOperation;
+import org.justonce.idempotency.response.OperationResponse;
+import org.justonce.idempotency.store.KeyClaim;
 import org.justonce.platform.Problem;
+import org.justonce.throttle.FairQueue;
 
 /**
  * One call of a protected operation on this node: what it holds, and how far it is. Used by the

@@ -14,9 +14,14 @@ import jakarta.servlet.http.HttpServletResponseWrapper;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
-import org.justonce.platform.KeyHeader;
-import org.justonce.platform.RequestBody;
-import org.justonce.platform.StandaloneMode;
+import org.justonce.container.StandaloneMode;
+import org.justonce.http.KeyHeader;
+import org.justonce.http.RequestBody;
+import org.justonce.idempotency.admission.UnprotectedCalls;
+import org.justonce.idempotency.operation.OperationTimer;
+import org.justonce.idempotency.response.HeldResponse;
+import org.justonce.idempotency.response.ServletOutput;
+import org.justonce.idempotency.response.StoredHeaders;
 
 /**
  * Whatever happened to a protected call, nothing of it is left when its request ends but its time.

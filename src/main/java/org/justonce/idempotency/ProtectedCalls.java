@@ -5,30 +5,42 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
-import org.justonce.idempotency.IdempotencyStore.ClaimResult;
-import org.justonce.platform.CommonProblem;
-import org.justonce.platform.EffectCheck;
-import org.justonce.platform.EffectCheck.OnFailure;
-import org.justonce.platform.FairQueue;
-import org.justonce.platform.LockedRows;
-import org.justonce.platform.NodeSingleton;
-import org.justonce.platform.Outcomes;
-import org.justonce.platform.Pace;
+import org.justonce.container.NodeSingleton;
+import org.justonce.http.EffectCheck;
+import org.justonce.http.EffectCheck.OnFailure;
+import org.justonce.http.LockedRows;
+import org.justonce.http.SecondAttempt;
+import org.justonce.idempotency.admission.Permits;
+import org.justonce.idempotency.admission.RateLimits;
+import org.justonce.idempotency.operation.OperationTimes;
+import org.justonce.idempotency.operation.ProtectedOperation;
+import org.justonce.idempotency.response.FinishedResponse;
+import org.justonce.idempotency.store.AnsweredKeys;
+import org.justonce.idempotency.store.IdempotencyStore.ClaimResult;
+import org.justonce.idempotency.store.KeyClaim;
+import org.justonce.idempotency.store.Leases;
+import org.justonce.idempotency.store.OperationNotWrittenException;
+import org.justonce.idempotency.store.RecentAnswers;
+import org.justonce.idempotency.store.RunningKeys;
+import org.justonce.idempotency.store.StoredAnswer;
+import org.justonce.metrics.Outcomes;
 import org.justonce.platform.ProblemException;
-import org.justonce.platform.SecondAttempt;
+import org.justonce.problem.CommonProblem;
+import org.justonce.throttle.FairQueue;
+import org.justonce.throttle.Pace;
 
 /**
  * The life of a protected call: claim, record and commit, end. What it holds on this node and in
  * the store is given back at its end, whatever happens between.
  */
 @NodeSingleton
-class ProtectedCalls {
+public class ProtectedCalls {
 
   /**
    * Below 500, but about the caller's access or the moment rather than the request. They roll back,
    * except in a host: see {@link HostRequest#keepWork}.
    */
-  static final Set<Integer> NOT_STORED = Set.of(401, 403, 408, 425, 429);
+  public static final Set<Integer> NOT_STORED = Set.of(401, 403, 408, 425, 429);
 
   @Inject private RunningKeys running;
   @Inject private RecentAnswers recent;
@@ -44,7 +56,7 @@ class ProtectedCalls {
   @Inject private SecondAttempts secondAttempts;
 
   /** Whether an answer with this status is the result of its request. */
-  static boolean isStored(int status) {
+  public static boolean isStored(int status) {
     return status < 500 && !NOT_STORED.contains(status);
   }
 

@@ -3,10 +3,14 @@ package org.justonce.idempotency;
 import jakarta.servlet.ServletRequest;
 import java.util.Optional;
 import java.util.OptionalInt;
-import org.justonce.platform.FairQueue;
+import org.justonce.idempotency.operation.ProtectedOperation;
+import org.justonce.idempotency.response.FinishedResponse;
+import org.justonce.idempotency.response.ServletOutput;
+import org.justonce.idempotency.store.StoredAnswer;
+import org.justonce.throttle.FairQueue;
 
 /** The idempotency layer's state for one request, kept in an attribute. Not thread-safe. */
-final class ProtectedRequest {
+public final class ProtectedRequest {
 
   private static final String ATTRIBUTE = ProtectedRequest.class.getName();
 
@@ -14,7 +18,7 @@ final class ProtectedRequest {
   boolean isGuarded;
 
   /** The {@link Idempotent} method that the request was routed to; null for other requests. */
-  ProtectedOperation operation;
+  public ProtectedOperation operation;
 
   /** The running call; null before the request is admitted and after it ends. */
   ProtectedCall call;
@@ -29,20 +33,20 @@ final class ProtectedRequest {
   Optional<ServletOutput> servletOutput = Optional.empty();
 
   /** The concurrency permit of a request without idempotency protection; null for none. */
-  FairQueue.Permit unprotectedPermit;
+  public FairQueue.Permit unprotectedPermit;
 
   /** Whether the request was rejected for overload while its tenant sent far too many requests. */
-  boolean isRejectedInFlood;
+  public boolean isRejectedInFlood;
 
   /** The time limit of the wait for another request with the key; empty if there was no wait. */
-  OptionalInt waitedSeconds = OptionalInt.empty();
+  public OptionalInt waitedSeconds = OptionalInt.empty();
 
   /** Whether the request holds its key, and its response is yet to be stored. */
   boolean hasClaimedKey() {
     return call != null && call.isClaimed();
   }
 
-  static ProtectedRequest of(ServletRequest request) {
+  public static ProtectedRequest of(ServletRequest request) {
     if (request.getAttribute(ATTRIBUTE) instanceof ProtectedRequest existing) {
       return existing;
     }

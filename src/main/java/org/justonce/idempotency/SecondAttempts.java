@@ -5,15 +5,17 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.core.Response;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import org.justonce.platform.Database;
-import org.justonce.platform.EffectCheck;
+import org.justonce.container.NodeSingleton;
+import org.justonce.http.EffectCheck;
+import org.justonce.http.SecondAttempt;
+import org.justonce.idempotency.response.StoredHeaders;
+import org.justonce.idempotency.store.StoredAnswer;
+import org.justonce.log.Log;
 import org.justonce.platform.FailureAnswer;
 import org.justonce.platform.KeyAction;
-import org.justonce.platform.Log;
-import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
-import org.justonce.platform.SecondAttempt;
+import org.justonce.sql.Database;
 
 /**
  * Runs a request's {@link SecondAttempt}. The server is already writing the first response then, so

@@ -7,13 +7,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.justonce.application.paging.Paging;
-import org.justonce.application.paging.Sort;
-import org.justonce.application.paging.SortedQuery;
-import org.justonce.application.paging.TimeRange;
-import org.justonce.platform.Database;
-import org.justonce.platform.ListQuery;
+import org.justonce.node.paging.Paging;
+import org.justonce.node.paging.Sort;
+import org.justonce.node.paging.SortedQuery;
+import org.justonce.node.paging.TimeRange;
 import org.justonce.platform.ProblemException;
+import org.justonce.sql.Database;
+import org.justonce.sql.ListQuery;
 
 /** Lists the audit log for the console. */
 @ApplicationScoped

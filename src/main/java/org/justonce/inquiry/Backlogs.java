@@ -9,12 +9,12 @@ import java.time.Instant;
 import java.util.List;
 import org.justonce.accounting.ownership.TenantTable;
 import org.justonce.accounting.report.MovementSql;
-import org.justonce.application.TenantScope;
-import org.justonce.application.paging.Paging;
-import org.justonce.application.paging.SortedQuery;
+import org.justonce.business.TenantScope;
+import org.justonce.node.paging.Paging;
+import org.justonce.node.paging.SortedQuery;
 import org.justonce.order.query.OrderList;
-import org.justonce.platform.Database;
-import org.justonce.platform.StoredInstant;
+import org.justonce.sql.Database;
+import org.justonce.sql.StoredInstant;
 
 /**
  * Counts the items that need an operator's attention, across all nodes. Each query reads few rows

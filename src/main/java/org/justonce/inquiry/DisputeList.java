@@ -12,16 +12,16 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.justonce.accounting.ownership.TenantTable;
 import org.justonce.accounting.report.MovementSql;
-import org.justonce.application.TenantScope;
-import org.justonce.application.paging.Paging;
-import org.justonce.application.paging.Sort;
-import org.justonce.application.paging.SortedQuery;
-import org.justonce.application.paging.TimeRange;
+import org.justonce.business.TenantScope;
+import org.justonce.node.paging.Paging;
+import org.justonce.node.paging.Sort;
+import org.justonce.node.paging.SortedQuery;
+import org.justonce.node.paging.TimeRange;
 import org.justonce.payment.receipt.ReferenceLinks;
-import org.justonce.platform.Database;
 import org.justonce.platform.ProblemException;
-import org.justonce.platform.StoredInstant;
 import org.justonce.security.CurrentCaller;
+import org.justonce.sql.Database;
+import org.justonce.sql.StoredInstant;
 
 /** Lists payment disputes for the console. They share the table money_back with refunds. */
 @ApplicationScoped

@@ -2,7 +2,7 @@ package org.justonce.inquiry;
 
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.justonce.platform.Outcomes;
+import org.justonce.metrics.Outcomes;
 
 /**
  * An hourly count of a table's rows, or of request and message outcomes. Duplicates are counted in

@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.justonce.application.job.JobSchedule;
-import org.justonce.platform.Outcomes;
-import org.justonce.platform.Purge;
-import org.justonce.platform.PurgeRule;
+import org.justonce.dialect.PurgeRule;
+import org.justonce.metrics.Outcomes;
+import org.justonce.node.job.JobSchedule;
+import org.justonce.sql.Purge;
 
 /**
  * Periodic jobs that add this node's counts of request and message outcomes to the hourly

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.justonce.accounting.ownership.TenantTable;
-import org.justonce.application.TenantScope;
-import org.justonce.platform.Database;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.ListQuery;
+import org.justonce.business.TenantScope;
+import org.justonce.sql.Database;
+import org.justonce.sql.Identifiers;
+import org.justonce.sql.ListQuery;
 
 /** Checks whether a row belongs to the tenant to which an operator is restricted. */
 @ApplicationScoped

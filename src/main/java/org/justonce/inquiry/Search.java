@@ -19,20 +19,20 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.justonce.accounting.ownership.TenantTable;
-import org.justonce.application.TenantScope;
-import org.justonce.application.json.Nfc;
-import org.justonce.application.paging.Paging;
-import org.justonce.application.paging.Sort;
-import org.justonce.application.paging.TimeRange;
+import org.justonce.business.TenantScope;
+import org.justonce.dialect.SqlQuery;
+import org.justonce.node.json.Nfc;
+import org.justonce.node.paging.Paging;
+import org.justonce.node.paging.Sort;
+import org.justonce.node.paging.TimeRange;
 import org.justonce.order.query.OrderList;
 import org.justonce.order.query.PaymentList;
 import org.justonce.payment.Payment;
-import org.justonce.platform.Database;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.SqlQuery;
-import org.justonce.platform.StoredInstant;
 import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
+import org.justonce.sql.Database;
+import org.justonce.sql.Identifiers;
+import org.justonce.sql.StoredInstant;
 
 /**
  * The console's global search. It tries the cheapest step first and stops at the first with a hit:

@@ -1,12 +1,12 @@
 package org.justonce.inquiry;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonObject;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
-import org.justonce.application.paging.Sort;
+import org.justonce.node.paging.Sort;
 
 /**
  * A refund or dispute that an operator must assign to the parts of its receipt.

@@ -1,6 +1,6 @@
 package org.justonce.messaging;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonArray;
 import jakarta.json.JsonArrayBuilder;
@@ -9,7 +9,7 @@ import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
 import java.util.Objects;
 import java.util.Optional;
-import org.justonce.platform.OpaqueToken;
+import org.justonce.text.OpaqueToken;
 
 /**
  * Names one death of a message: what finds it in the dead letter queue, and what it is known by

@@ -1,7 +1,7 @@
 package org.justonce.messaging;
 
 import jakarta.ejb.ApplicationException;
-import org.justonce.platform.Log;
+import org.justonce.log.Log;
 
 /**
  * A message has not taken effect; the broker delivers it again. Why is noted and logged before it
@@ -19,7 +19,7 @@ public class DeliveryFailedException extends RuntimeException {
    * @param delivery as far as the broker knows, from 1
    * @param reason the kind of the failure, no text of a sender
    */
-  DeliveryFailedException(
+  public DeliveryFailedException(
       String consumer, String messageId, int delivery, String reason, Exception failure) {
     super(
         Log.line(

@@ -7,7 +7,9 @@ import jakarta.persistence.EntityManager;
 import jakarta.transaction.Transactional;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.justonce.platform.Database;
+import org.justonce.messaging.outbox.EventOwner;
+import org.justonce.messaging.outbox.EventRetried;
+import org.justonce.sql.Database;
 
 /**
  * Keeps events of the outbox back, and lets them go again.
@@ -34,7 +36,7 @@ public class EventParking {
   }
 
   /** On the given entity manager; wakes nobody. */
-  EventParking(EntityManager entityManager) {
+  public EventParking(EntityManager entityManager) {
     this.events = new OutboxEvents(entityManager);
     this.database = new Database(entityManager);
   }

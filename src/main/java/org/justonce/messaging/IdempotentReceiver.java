@@ -16,15 +16,28 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.justonce.platform.CallContext;
-import org.justonce.platform.Database;
-import org.justonce.platform.Log;
-import org.justonce.platform.Outcomes;
-import org.justonce.platform.PostponedChanges;
-import org.justonce.platform.SqlChange;
-import org.justonce.platform.StandaloneMode;
-import org.justonce.platform.StoreFailure;
-import org.justonce.platform.TraceContext;
+import org.justonce.container.StandaloneMode;
+import org.justonce.dialect.SqlChange;
+import org.justonce.dialect.StoreFailure;
+import org.justonce.log.CallContext;
+import org.justonce.log.Log;
+import org.justonce.log.TraceContext;
+import org.justonce.messaging.inbox.CommittingTransaction;
+import org.justonce.messaging.inbox.ConsumerActivity;
+import org.justonce.messaging.inbox.ConsumerBulkhead;
+import org.justonce.messaging.inbox.DeliveryFailureReporter;
+import org.justonce.messaging.inbox.FailureCause;
+import org.justonce.messaging.inbox.MessageFailures;
+import org.justonce.messaging.inbox.MessageIdentity;
+import org.justonce.messaging.inbox.MessageOrigin;
+import org.justonce.messaging.inbox.MessageText;
+import org.justonce.messaging.inbox.MessageValidator;
+import org.justonce.messaging.inbox.ReceivedEvent;
+import org.justonce.messaging.inbox.StoreOutage;
+import org.justonce.messaging.inbox.UnusableMessageException;
+import org.justonce.metrics.Outcomes;
+import org.justonce.sql.Database;
+import org.justonce.sql.PostponedChanges;
 
 /**
  * All that a listener has to do so that a message takes effect once, in one call: the idempotent
@@ -328,7 +341,7 @@ public class IdempotentReceiver {
    *
    * @throws JMSException or a {@link RuntimeException} when it has no usable id or no text
    */
-  static Delivery read(String consumer, Message message) throws JMSException {
+  public static Delivery read(String consumer, Message message) throws JMSException {
     return new Delivery(
         consumer, MessageValidator.messageId(message), MessageValidator.text(message));
   }
@@ -350,7 +363,7 @@ public class IdempotentReceiver {
   }
 
   /** Identifies a message for its failure row. All unreadable messages share one identity. */
-  static MessageIdentity identity(Message message) {
+  public static MessageIdentity identity(Message message) {
     try {
       return MessageIdentity.of(message);
     } catch (JMSException | RuntimeException e) {

@@ -13,13 +13,16 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.justonce.platform.Database;
-import org.justonce.platform.LayersUnit;
-import org.justonce.platform.MixedResources;
-import org.justonce.platform.Outcome;
-import org.justonce.platform.Outcomes;
-import org.justonce.platform.SetupException;
-import org.justonce.platform.StandaloneMode;
+import org.justonce.container.SetupException;
+import org.justonce.container.StandaloneMode;
+import org.justonce.messaging.inbox.CommittingTransaction;
+import org.justonce.messaging.inbox.MessageOutcome;
+import org.justonce.messaging.inbox.UnusableMessageException;
+import org.justonce.metrics.Outcome;
+import org.justonce.metrics.Outcomes;
+import org.justonce.sql.Database;
+import org.justonce.sql.LayersUnit;
+import org.justonce.transaction.MixedResources;
 
 /**
  * The message layer: makes a message take effect once, however often it is delivered. An {@link

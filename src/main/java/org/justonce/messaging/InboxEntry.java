@@ -10,7 +10,7 @@ import java.io.Serializable;
 import java.time.Instant;
 import java.util.Objects;
 import org.justonce.platform.InstantConverter;
-import org.justonce.platform.Sha256;
+import org.justonce.text.Sha256;
 
 /**
  * The proof that a message has taken effect for a consumer. It commits with the effect and never

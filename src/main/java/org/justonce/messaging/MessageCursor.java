@@ -1,12 +1,12 @@
 package org.justonce.messaging;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonArray;
 import java.time.Instant;
 import java.util.Optional;
-import org.justonce.platform.OpaqueToken;
-import org.justonce.platform.StoredInstant;
+import org.justonce.sql.StoredInstant;
+import org.justonce.text.OpaqueToken;
 
 /**
  * A place in a list of messages: behind the one with this instant and name. Opaque to clients.

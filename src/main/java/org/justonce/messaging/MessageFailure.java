@@ -9,6 +9,7 @@ import jakarta.persistence.Table;
 import java.io.Serializable;
 import java.time.Instant;
 import java.util.Objects;
+import org.justonce.messaging.inbox.MessageIdentity;
 import org.justonce.platform.InstantConverter;
 
 /** The last failure of a message that has not taken effect. */
@@ -66,11 +67,11 @@ public class MessageFailure {
     }
   }
 
-  MessageIdentity message() {
+  public MessageIdentity message() {
     return new MessageIdentity(messageId, bodyHash);
   }
 
-  DeadLetter.Failure view() {
+  public DeadLetter.Failure view() {
     return new DeadLetter.Failure(reason, deliveryCount, failedAt);
   }
 }

@@ -8,10 +8,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.justonce.platform.Database;
-import org.justonce.platform.LayersUnit;
-import org.justonce.platform.ListQuery;
-import org.justonce.platform.StoredInstant;
+import org.justonce.sql.Database;
+import org.justonce.sql.LayersUnit;
+import org.justonce.sql.ListQuery;
+import org.justonce.sql.StoredInstant;
 
 /**
  * The messages that have taken effect, and those that have failed, for operators. Changes nothing,

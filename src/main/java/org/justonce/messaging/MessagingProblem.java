@@ -2,8 +2,8 @@ package org.justonce.messaging;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
-import org.justonce.platform.ProblemCatalog;
 import org.justonce.platform.ProblemType;
+import org.justonce.problem.ProblemCatalog;
 
 /**
  * Why a message is rejected, or dead letters and events of the outbox cannot be shown or changed.

@@ -1,6 +1,6 @@
 package org.justonce.messaging;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Instance;
@@ -10,11 +10,14 @@ import jakarta.persistence.EntityManager;
 import jakarta.transaction.Transactional;
 import java.sql.Timestamp;
 import java.time.Instant;
-import org.justonce.platform.CallContext;
-import org.justonce.platform.Guest;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.LayersUnit;
-import org.justonce.platform.SqlChange;
+import org.justonce.container.Guest;
+import org.justonce.dialect.SqlChange;
+import org.justonce.log.CallContext;
+import org.justonce.messaging.outbox.EventOwner;
+import org.justonce.messaging.outbox.RelayWakeUp;
+import org.justonce.messaging.outbox.WaitingEvent;
+import org.justonce.sql.Identifiers;
+import org.justonce.sql.LayersUnit;
 
 /** Where events wait in the database: an event exists exactly if what it tells was committed. */
 @ApplicationScoped

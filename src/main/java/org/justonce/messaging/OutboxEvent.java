@@ -51,7 +51,7 @@ public class OutboxEvent {
   /** For JPA. */
   protected OutboxEvent() {}
 
-  OutboxEvent(
+  public OutboxEvent(
       String id,
       String stream,
       int sequence,

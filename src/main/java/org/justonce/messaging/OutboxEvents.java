@@ -11,12 +11,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.justonce.platform.Database;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.LayersUnit;
-import org.justonce.platform.ListQuery;
-import org.justonce.platform.Sha256;
-import org.justonce.platform.StoredInstant;
+import org.justonce.messaging.outbox.EventOwner;
+import org.justonce.sql.Database;
+import org.justonce.sql.Identifiers;
+import org.justonce.sql.LayersUnit;
+import org.justonce.sql.ListQuery;
+import org.justonce.sql.StoredInstant;
+import org.justonce.text.Sha256;
 
 /** The events of the outbox as operators see them; {@link EventParking} keeps them back. */
 @ApplicationScoped
@@ -37,7 +38,7 @@ public class OutboxEvents {
   OutboxEvents() {}
 
   /** On the given entity manager. */
-  OutboxEvents(EntityManager entityManager) {
+  public OutboxEvents(EntityManager entityManager) {
     this.entityManager = entityManager;
     this.database = new Database(entityManager);
   }

@@ -1,6 +1,7 @@
 package org.justonce.messaging;
 
 import java.time.Instant;
+import org.justonce.messaging.outbox.EventOwner;
 
 /**
  * What an operator may know of an event: never its body.

@@ -5,7 +5,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.justonce.application.Refusal;
+import org.justonce.business.Refusal;
+import org.justonce.container.NodeSingleton;
+import org.justonce.dialect.SqlChange;
 import org.justonce.order.plan.OrderEffect;
 import org.justonce.payment.AmountRule;
 import org.justonce.payment.Arrival;
@@ -19,9 +21,7 @@ import org.justonce.payment.hold.PaymentAuthorization;
 import org.justonce.payment.receipt.LockedReceipt;
 import org.justonce.payment.receipt.Receipt;
 import org.justonce.payment.receipt.ReversalAssignment;
-import org.justonce.platform.NodeSingleton;
-import org.justonce.platform.SqlChange;
-import org.justonce.platform.StoredInstant;
+import org.justonce.sql.StoredInstant;
 
 /**
  * Applies money to orders, and takes it from them. Transaction: the caller's, which has locked

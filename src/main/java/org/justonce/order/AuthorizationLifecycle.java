@@ -1,13 +1,14 @@
 package org.justonce.order;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.enterprise.event.Event;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObjectBuilder;
 import java.util.List;
 import java.util.Optional;
-import org.justonce.application.Refusal;
+import org.justonce.business.Refusal;
+import org.justonce.container.NodeSingleton;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Door;
 import org.justonce.payment.Payment;
@@ -19,8 +20,7 @@ import org.justonce.payment.hold.AuthorizationStatus;
 import org.justonce.payment.hold.AuthorizationStore;
 import org.justonce.payment.hold.AuthorizationView;
 import org.justonce.payment.hold.PaymentAuthorization;
-import org.justonce.platform.NodeSingleton;
-import org.justonce.platform.StoredInstant;
+import org.justonce.sql.StoredInstant;
 
 /**
  * Changes the status of holds (funds reserved on a card), and updates the order, its history and

@@ -4,6 +4,7 @@ import jakarta.inject.Inject;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.justonce.container.NodeSingleton;
 import org.justonce.payment.AmountRule;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Decision;
@@ -20,8 +21,7 @@ import org.justonce.payment.hold.PaymentAuthorization;
 import org.justonce.payment.receipt.LockedReceipt;
 import org.justonce.payment.receipt.Receipt;
 import org.justonce.payment.reversal.PaymentReversalFact;
-import org.justonce.platform.NodeSingleton;
-import org.justonce.platform.StoredInstant;
+import org.justonce.sql.StoredInstant;
 
 /**
  * Applies providers' reports about holds (money reserved on a card), once each and in any order. It

@@ -7,17 +7,17 @@ import jakarta.transaction.Transactional;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BiConsumer;
-import org.justonce.application.AmountFormat;
-import org.justonce.application.Refusal;
-import org.justonce.application.TenantScope;
+import org.justonce.business.AmountFormat;
+import org.justonce.business.Refusal;
+import org.justonce.business.TenantScope;
+import org.justonce.metrics.Outcome;
 import org.justonce.order.command.CapturePayment;
 import org.justonce.order.plan.Plan;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.hold.AuthorizationSnapshot;
 import org.justonce.payment.hold.AuthorizationStatus;
 import org.justonce.payment.hold.PaymentAuthorization;
-import org.justonce.platform.Outcome;
-import org.justonce.platform.StoredInstant;
+import org.justonce.sql.StoredInstant;
 
 /**
  * Records capture requests in the caller's transaction, and decides which capture or release is

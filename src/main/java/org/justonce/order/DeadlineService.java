@@ -1,6 +1,6 @@
 package org.justonce.order;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -8,12 +8,12 @@ import jakarta.transaction.Transactional;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.justonce.application.Refusal;
-import org.justonce.application.TenantScope;
+import org.justonce.business.Refusal;
+import org.justonce.business.TenantScope;
 import org.justonce.order.command.ExtendOrder;
 import org.justonce.payment.Arrival;
 import org.justonce.platform.FieldError;
-import org.justonce.platform.StoredInstant;
+import org.justonce.sql.StoredInstant;
 
 /** Moves orders' deadlines, and publishes events for overdue orders. Transaction: required. */
 @ApplicationScoped

@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.justonce.platform.FieldError;
-import org.justonce.platform.StoredInstant;
+import org.justonce.sql.StoredInstant;
 
 /** The due date and expiry of an unpaid order. They are changed only under the order's lock. */
 @Embeddable

@@ -1,7 +1,7 @@
 package org.justonce.order;
 
 import java.time.Instant;
-import org.justonce.application.Refusal;
+import org.justonce.business.Refusal;
 
 /** The result of checking whether an order can be paid, and how much is due. */
 public sealed interface DueResult {

@@ -2,8 +2,8 @@ package org.justonce.order;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
-import org.justonce.platform.Outcome;
-import org.justonce.platform.OutcomeCatalog;
+import org.justonce.metrics.Outcome;
+import org.justonce.metrics.OutcomeCatalog;
 
 /** The metric outcomes for a repeated order, refund or capture that was not applied again. */
 public enum DuplicateRequest implements Outcome {

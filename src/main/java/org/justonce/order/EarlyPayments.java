@@ -9,16 +9,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.justonce.application.Refusal;
-import org.justonce.application.job.JobSchedule;
+import org.justonce.business.Refusal;
+import org.justonce.node.job.JobSchedule;
 import org.justonce.order.id.OrderIds;
 import org.justonce.payment.AmountRule;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Decision;
 import org.justonce.payment.Payment;
 import org.justonce.payment.receipt.LockedReceipt;
-import org.justonce.platform.Database;
-import org.justonce.platform.StoredInstant;
+import org.justonce.sql.Database;
+import org.justonce.sql.StoredInstant;
 
 /**
  * Applies the payments that providers have reported before their order existed. This happens after

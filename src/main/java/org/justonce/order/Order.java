@@ -1,6 +1,6 @@
 package org.justonce.order;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonObject;
 import jakarta.json.JsonReader;
@@ -27,8 +27,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.justonce.application.AmountFormat;
-import org.justonce.application.Refusal;
+import org.justonce.business.AmountFormat;
+import org.justonce.business.Refusal;
+import org.justonce.dialect.SqlChange;
 import org.justonce.order.command.Adjustment;
 import org.justonce.order.command.OrderDetails;
 import org.justonce.order.command.PlaceOrder;
@@ -42,7 +43,6 @@ import org.justonce.payment.hold.AuthorizationView;
 import org.justonce.payment.hold.PaymentAuthorization;
 import org.justonce.payment.receipt.OrderBalance;
 import org.justonce.payment.receipt.OrderReceipts;
-import org.justonce.platform.SqlChange;
 
 /**
  * An order of a tenant.

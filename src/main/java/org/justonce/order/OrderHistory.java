@@ -4,15 +4,15 @@ import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import java.time.Instant;
 import java.util.Optional;
-import org.justonce.application.Refusal;
+import org.justonce.business.Refusal;
+import org.justonce.container.NodeSingleton;
+import org.justonce.dialect.SqlChange;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Decision;
 import org.justonce.payment.Payment;
 import org.justonce.payment.PaymentFact;
-import org.justonce.platform.LayersUnit;
-import org.justonce.platform.NodeSingleton;
-import org.justonce.platform.SqlChange;
-import org.justonce.platform.StoredInstant;
+import org.justonce.sql.LayersUnit;
+import org.justonce.sql.StoredInstant;
 
 /**
  * Writes the trail of an order: one insert for each thing that happens, in the transaction in which

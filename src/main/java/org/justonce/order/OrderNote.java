@@ -9,7 +9,7 @@ import jakarta.persistence.IdClass;
 import jakarta.persistence.Table;
 import java.time.Instant;
 import org.justonce.payment.Door;
-import org.justonce.platform.Identifiers;
+import org.justonce.sql.Identifiers;
 
 /** An immutable history entry of an order, such as a refund, dispute, capture or extension. */
 @Entity

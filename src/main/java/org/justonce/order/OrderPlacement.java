@@ -1,6 +1,6 @@
 package org.justonce.order;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.inject.Inject;
 import jakarta.json.JsonArrayBuilder;
@@ -12,23 +12,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import org.justonce.application.Configured;
-import org.justonce.application.Refusal;
+import org.justonce.business.Refusal;
 import org.justonce.catalogue.CatalogueProblem;
 import org.justonce.catalogue.Inventory;
 import org.justonce.catalogue.Product;
 import org.justonce.catalogue.ProductTurns;
+import org.justonce.container.NodeSingleton;
+import org.justonce.dialect.Inserted;
+import org.justonce.node.Configured;
 import org.justonce.order.command.PlaceOrder;
 import org.justonce.order.reference.OrderReference;
 import org.justonce.order.reference.OrderReferenceStore;
-import org.justonce.platform.CommonProblem;
 import org.justonce.platform.FieldError;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.Inserted;
-import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.ProblemType;
-import org.justonce.platform.StoredInstant;
+import org.justonce.problem.CommonProblem;
 import org.justonce.setting.Setting;
+import org.justonce.sql.Identifiers;
+import org.justonce.sql.StoredInstant;
 
 /**
  * Checks a command, and makes an order of it: of all its lines, or of none.

@@ -2,9 +2,9 @@ package org.justonce.order;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
-import org.justonce.application.Refusal;
-import org.justonce.platform.ProblemCatalog;
+import org.justonce.business.Refusal;
 import org.justonce.platform.ProblemType;
+import org.justonce.problem.ProblemCatalog;
 
 /** The reasons for rejecting a command about an order, which are the same on all channels. */
 public enum OrderProblem implements ProblemType {

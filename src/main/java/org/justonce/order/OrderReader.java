@@ -9,10 +9,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import javax.sql.DataSource;
+import org.justonce.container.NodeSingleton;
+import org.justonce.dialect.SqlQuery;
 import org.justonce.payment.Payment;
-import org.justonce.platform.LayersUnit;
-import org.justonce.platform.NodeSingleton;
-import org.justonce.platform.SqlQuery;
+import org.justonce.sql.LayersUnit;
 
 /**
  * Reads an order by plain JDBC, because shops poll their orders: an unpaid order takes one round

@@ -11,17 +11,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.justonce.application.OutageInterceptor;
-import org.justonce.application.Refusal;
-import org.justonce.application.TenantScope;
+import org.justonce.business.Refusal;
+import org.justonce.business.TenantScope;
+import org.justonce.metrics.Outcome;
+import org.justonce.node.OutageInterceptor;
 import org.justonce.order.command.PlaceOrder;
 import org.justonce.order.plan.Plan;
 import org.justonce.payment.AmountRule;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.PaymentFact;
 import org.justonce.payment.PaymentOutcome;
-import org.justonce.platform.Outcome;
-import org.justonce.platform.StoredInstant;
+import org.justonce.sql.StoredInstant;
 
 /**
  * The domain layer: the transactions that place, pay, cancel and expire an order. Each one locks,

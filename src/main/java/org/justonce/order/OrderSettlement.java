@@ -8,7 +8,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.justonce.accounting.journal.Journal;
-import org.justonce.application.Refusal;
+import org.justonce.business.Refusal;
+import org.justonce.container.NodeSingleton;
+import org.justonce.dialect.SqlChange;
 import org.justonce.order.PaymentResult.Refused;
 import org.justonce.order.plan.OrderEffect;
 import org.justonce.order.plan.Plan;
@@ -24,9 +26,7 @@ import org.justonce.payment.ProviderTenants;
 import org.justonce.payment.hold.PaymentAuthorization;
 import org.justonce.payment.receipt.LockedReceipt;
 import org.justonce.payment.receipt.Receipt;
-import org.justonce.platform.NodeSingleton;
-import org.justonce.platform.SqlChange;
-import org.justonce.platform.StoredInstant;
+import org.justonce.sql.StoredInstant;
 
 /**
  * Decides what a reported payment does to its order; {@link #decide} is the table of all cases. Its

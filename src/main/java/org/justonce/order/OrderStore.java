@@ -9,10 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.justonce.accounting.journal.Journal;
-import org.justonce.application.TenantScope;
+import org.justonce.business.TenantScope;
 import org.justonce.catalogue.Product;
+import org.justonce.container.NodeSingleton;
+import org.justonce.dialect.SqlChange;
+import org.justonce.log.CallContext;
 import org.justonce.messaging.Outbox;
-import org.justonce.messaging.WaitingEvent;
+import org.justonce.messaging.outbox.WaitingEvent;
 import org.justonce.order.event.EventIds;
 import org.justonce.order.event.WebhookEventQueue;
 import org.justonce.order.id.OrderIds;
@@ -21,14 +24,11 @@ import org.justonce.order.search.MetadataIndex;
 import org.justonce.payment.Payment;
 import org.justonce.payment.PaymentStore;
 import org.justonce.payment.reversal.PaymentReversalFact;
-import org.justonce.platform.CallContext;
-import org.justonce.platform.Database;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.LayersUnit;
-import org.justonce.platform.NodeSingleton;
-import org.justonce.platform.PostponedChanges;
-import org.justonce.platform.SqlChange;
 import org.justonce.recovery.Recoveries;
+import org.justonce.sql.Database;
+import org.justonce.sql.Identifiers;
+import org.justonce.sql.LayersUnit;
+import org.justonce.sql.PostponedChanges;
 
 /**
  * Reads, locks and writes orders, together with their outbox rows. Its methods join the caller's

@@ -6,16 +6,16 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.justonce.application.Refusal;
+import org.justonce.business.Refusal;
+import org.justonce.container.NodeSingleton;
+import org.justonce.metrics.Outcome;
 import org.justonce.order.plan.OrderEffect;
 import org.justonce.order.plan.Plan;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Door;
 import org.justonce.payment.PaymentOutcome;
 import org.justonce.payment.receipt.LockedReceipt;
-import org.justonce.platform.NodeSingleton;
-import org.justonce.platform.Outcome;
-import org.justonce.platform.StoredInstant;
+import org.justonce.sql.StoredInstant;
 
 /** Cancels or expires an unpaid order, in the caller's transaction, which has locked the order. */
 @NodeSingleton

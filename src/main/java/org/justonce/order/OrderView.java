@@ -1,6 +1,6 @@
 package org.justonce.order;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObject;
@@ -11,13 +11,13 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.justonce.application.json.NullableText;
-import org.justonce.application.paging.ListCursor;
+import org.justonce.node.json.NullableText;
+import org.justonce.node.paging.ListCursor;
 import org.justonce.order.command.Adjustment;
 import org.justonce.payment.Payment;
 import org.justonce.payment.hold.AuthorizationView;
 import org.justonce.payment.receipt.OrderBalance;
-import org.justonce.platform.StoredInstant;
+import org.justonce.sql.StoredInstant;
 
 /**
  * An order as the API and the console show it.

@@ -1,7 +1,7 @@
 package org.justonce.order;
 
 import java.util.Optional;
-import org.justonce.application.Refusal;
+import org.justonce.business.Refusal;
 import org.justonce.order.plan.PlanResult;
 import org.justonce.payment.Door;
 import org.justonce.payment.PaymentOutcome;

@@ -2,7 +2,7 @@ package org.justonce.order;
 
 import jakarta.json.JsonObject;
 import java.util.List;
-import org.justonce.application.Refusal;
+import org.justonce.business.Refusal;
 import org.justonce.platform.FieldError;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemType;

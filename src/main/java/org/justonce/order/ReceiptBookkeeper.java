@@ -9,6 +9,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.justonce.accounting.journal.Journal;
+import org.justonce.container.NodeSingleton;
+import org.justonce.metrics.Outcome;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Payment;
 import org.justonce.payment.PaymentOutcome;
@@ -22,9 +24,7 @@ import org.justonce.payment.receipt.Reversal;
 import org.justonce.payment.receipt.ReversalAssignment;
 import org.justonce.payment.reversal.PaymentReversalFact;
 import org.justonce.payment.reversal.PaymentReversalStore;
-import org.justonce.platform.NodeSingleton;
-import org.justonce.platform.Outcome;
-import org.justonce.platform.StoredInstant;
+import org.justonce.sql.StoredInstant;
 
 /**
  * Books a receipt (a payment with its refunds and disputes) that a command has changed. That stores

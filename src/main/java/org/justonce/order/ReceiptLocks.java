@@ -9,12 +9,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.justonce.container.NodeSingleton;
 import org.justonce.payment.Payment;
 import org.justonce.payment.receipt.LockedReceipt;
 import org.justonce.payment.receipt.ReceiptStore;
 import org.justonce.payment.receipt.ReceiptStore.LockTargets;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.NodeSingleton;
+import org.justonce.sql.Identifiers;
 
 /**
  * Locks and loads receipts for a change: first their orders, then the first row of each receipt,

@@ -7,7 +7,7 @@ import java.util.List;
 import org.justonce.payment.hold.AuthorizationSnapshot;
 import org.justonce.payment.hold.AuthorizationStore;
 import org.justonce.payment.hold.PaymentAuthorization;
-import org.justonce.platform.StoredInstant;
+import org.justonce.sql.StoredInstant;
 
 /**
  * Records a provider's answer to which of its refunds, if any, only released the uncaptured rest of

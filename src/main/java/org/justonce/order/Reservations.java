@@ -4,10 +4,10 @@ import jakarta.inject.Inject;
 import java.util.List;
 import org.justonce.catalogue.Inventory;
 import org.justonce.catalogue.Product;
+import org.justonce.container.NodeSingleton;
+import org.justonce.dialect.SqlQuery;
 import org.justonce.order.command.PlaceOrder;
-import org.justonce.platform.Database;
-import org.justonce.platform.NodeSingleton;
-import org.justonce.platform.SqlQuery;
+import org.justonce.sql.Database;
 
 /**
  * Locks and releases the stock of orders. All methods join the caller's transaction, and wait for

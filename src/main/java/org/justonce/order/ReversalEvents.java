@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
-import org.justonce.application.json.Nfc;
+import org.justonce.node.json.Nfc;
 import org.justonce.order.ReceiptBookkeeper.Report;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.PaymentFact;
@@ -16,7 +16,7 @@ import org.justonce.payment.receipt.Reversal;
 import org.justonce.payment.reversal.PaymentReversal;
 import org.justonce.payment.reversal.PaymentReversalFact;
 import org.justonce.payment.reversal.PaymentReversalFact.Change;
-import org.justonce.platform.StoredInstant;
+import org.justonce.sql.StoredInstant;
 
 /**
  * Tells shops how one booking of a receipt has changed their orders' shares of refunds and

@@ -4,8 +4,9 @@ import jakarta.inject.Inject;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.justonce.application.Refusal;
-import org.justonce.application.TenantScope;
+import org.justonce.business.Refusal;
+import org.justonce.business.TenantScope;
+import org.justonce.container.NodeSingleton;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Decision;
 import org.justonce.payment.Door;
@@ -17,9 +18,8 @@ import org.justonce.payment.PaymentStore;
 import org.justonce.payment.ProviderTenants;
 import org.justonce.payment.receipt.LockedReceipt;
 import org.justonce.payment.receipt.ReceiptStore;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.NodeSingleton;
-import org.justonce.platform.StoredInstant;
+import org.justonce.sql.Identifiers;
+import org.justonce.sql.StoredInstant;
 
 /**
  * Keeps the money that a provider has reported and that no order takes, for an operator. It also

@@ -4,6 +4,7 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.justonce.container.NodeSingleton;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Decision;
 import org.justonce.payment.Door;
@@ -15,8 +16,7 @@ import org.justonce.payment.receipt.Receipt;
 import org.justonce.payment.receipt.ReceiptStore;
 import org.justonce.payment.receipt.Reversal;
 import org.justonce.payment.receipt.ReversalAssignment;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.NodeSingleton;
+import org.justonce.sql.Identifiers;
 
 /**
  * Handles a provider's report under a reference that is recorded already.

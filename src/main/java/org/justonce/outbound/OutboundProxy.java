@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 import org.apache.hc.client5.http.auth.UsernamePasswordCredentials;
 import org.apache.hc.core5.http.HttpHost;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
-import org.justonce.application.Configured;
-import org.justonce.platform.NodeSingleton;
+import org.justonce.container.NodeSingleton;
+import org.justonce.node.Configured;
 import org.justonce.setting.Setting;
 
 /** The HTTP proxy of the settings {@code justonce.proxy.*}, if there is one. */

@@ -1,9 +1,9 @@
 package org.justonce.payment;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonObjectBuilder;
-import org.justonce.application.json.RequestDocument;
+import org.justonce.node.json.RequestDocument;
 
 /** What an operator allows when a payment's amount is not what its order is due. */
 public enum AmountRule {

@@ -1,6 +1,6 @@
 package org.justonce.payment;
 
-import org.justonce.platform.StoredText;
+import org.justonce.text.StoredText;
 
 /**
  * Who decides about a payment, and why. Kept in the order's history, and with a payment that was

@@ -3,8 +3,8 @@ package org.justonce.payment;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
-import org.justonce.platform.Database;
-import org.justonce.platform.ListQuery;
+import org.justonce.sql.Database;
+import org.justonce.sql.ListQuery;
 
 /**
  * The tables of payments, and of refunds and disputes. The column {@code journaled_as} of each row

@@ -16,15 +16,15 @@ import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
-import org.justonce.application.Refusal;
-import org.justonce.application.json.Nfc;
+import org.justonce.business.Refusal;
+import org.justonce.dialect.SqlChange;
+import org.justonce.node.json.Nfc;
 import org.justonce.payment.receipt.Receipt;
 import org.justonce.payment.receipt.ReceiptPart;
-import org.justonce.platform.Identifiers;
 import org.justonce.platform.ProblemType;
-import org.justonce.platform.Sha256;
-import org.justonce.platform.SqlChange;
-import org.justonce.platform.StoredInstant;
+import org.justonce.sql.Identifiers;
+import org.justonce.sql.StoredInstant;
+import org.justonce.text.Sha256;
 
 /**
  * One row of a {@link Receipt}. A plain payment is a single row, which is applied to its order.

@@ -6,12 +6,12 @@ import jakarta.validation.constraints.Size;
 import jakarta.validation.groups.Default;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
-import org.justonce.application.json.Currencies;
-import org.justonce.application.json.CurrencyCode;
-import org.justonce.application.json.Nfc;
-import org.justonce.application.json.RequestDocument;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.StoredText;
+import org.justonce.node.json.Currencies;
+import org.justonce.node.json.CurrencyCode;
+import org.justonce.node.json.Nfc;
+import org.justonce.node.json.RequestDocument;
+import org.justonce.sql.Identifiers;
+import org.justonce.text.StoredText;
 
 /**
  * A report that money has arrived. Its provider and reference identify it.

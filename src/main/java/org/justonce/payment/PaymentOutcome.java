@@ -2,8 +2,8 @@ package org.justonce.payment;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
-import org.justonce.platform.Outcome;
-import org.justonce.platform.OutcomeCatalog;
+import org.justonce.metrics.Outcome;
+import org.justonce.metrics.OutcomeCatalog;
 
 /** What the domain makes of a payment fact, whichever door it came through. */
 public enum PaymentOutcome implements Outcome {

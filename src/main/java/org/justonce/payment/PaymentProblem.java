@@ -2,10 +2,10 @@ package org.justonce.payment;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
-import org.justonce.application.AmountFormat;
-import org.justonce.application.Refusal;
-import org.justonce.platform.ProblemCatalog;
+import org.justonce.business.AmountFormat;
+import org.justonce.business.Refusal;
 import org.justonce.platform.ProblemType;
+import org.justonce.problem.ProblemCatalog;
 
 /** The reasons for rejecting a payment or a decision about one. */
 public enum PaymentProblem implements ProblemType {

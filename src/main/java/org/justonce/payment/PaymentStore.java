@@ -13,13 +13,13 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.justonce.application.json.Nfc;
-import org.justonce.platform.Database;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.Inserted;
-import org.justonce.platform.LayersUnit;
-import org.justonce.platform.NodeSingleton;
-import org.justonce.platform.SqlChange;
+import org.justonce.container.NodeSingleton;
+import org.justonce.dialect.Inserted;
+import org.justonce.dialect.SqlChange;
+import org.justonce.node.json.Nfc;
+import org.justonce.sql.Database;
+import org.justonce.sql.Identifiers;
+import org.justonce.sql.LayersUnit;
 
 /** Finds, locks and inserts payment rows. All methods join the caller's transaction. */
 @NodeSingleton

@@ -1,6 +1,6 @@
 package org.justonce.payment;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
@@ -9,9 +9,9 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
-import org.justonce.application.json.NullableText;
-import org.justonce.application.paging.ListCursor;
-import org.justonce.application.paging.Sort;
+import org.justonce.node.json.NullableText;
+import org.justonce.node.paging.ListCursor;
+import org.justonce.node.paging.Sort;
 
 /**
  * A payment as the admin API and the console show it. Reference, amount and currency are null if

@@ -8,7 +8,7 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
-import org.justonce.platform.FieldErrorCode;
+import org.justonce.text.FieldErrorCode;
 
 /** The name of a payment provider: {@code [a-z0-9-]}; case matters. */
 @Pattern(regexp = "[a-z0-9-]+")

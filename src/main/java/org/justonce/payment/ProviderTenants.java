@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
-import org.justonce.application.Refusal;
-import org.justonce.platform.NodeSingleton;
+import org.justonce.business.Refusal;
+import org.justonce.container.NodeSingleton;
 
 /** Restricts a payment provider to the tenants in its setting {@code tenants}, if that is set. */
 @NodeSingleton

@@ -2,8 +2,8 @@ package org.justonce.payment;
 
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
-import org.justonce.application.BusinessTime;
-import org.justonce.application.json.RequestDocument;
+import org.justonce.business.BusinessTime;
+import org.justonce.node.json.RequestDocument;
 
 /** Reads the "value date": the day on which money moved, in the business time zone. */
 public final class ValueDate {

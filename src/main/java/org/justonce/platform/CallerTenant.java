@@ -3,6 +3,10 @@ package org.justonce.platform;
 import jakarta.servlet.http.HttpServletRequest;
 import java.security.Principal;
 import java.util.regex.Pattern;
+import org.justonce.http.RequestState;
+import org.justonce.log.CallContext;
+import org.justonce.problem.CommonProblem;
+import org.justonce.text.Sha256;
 
 /**
  * The tenant of the authenticated caller, and the scope of its keys: the authentication sets it,

@@ -9,6 +9,8 @@ import jakarta.servlet.ServletResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.justonce.http.FormRequest;
+import org.justonce.http.RequestBody;
 
 /**
  * Lets a form be read both as a body and as parameters. Has to come before every filter that asks

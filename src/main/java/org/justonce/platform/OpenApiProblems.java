@@ -21,6 +21,10 @@ import org.eclipse.microprofile.openapi.models.media.MediaType;
 import org.eclipse.microprofile.openapi.models.media.Schema;
 import org.eclipse.microprofile.openapi.models.responses.APIResponse;
 import org.eclipse.microprofile.openapi.models.responses.APIResponses;
+import org.justonce.problem.CommonProblem;
+import org.justonce.problem.OpenApiContribution;
+import org.justonce.problem.ProblemCatalog;
+import org.justonce.problem.SharedOpenApiComponents;
 
 /**
  * Completes the OpenAPI document from the running code: each operation gets the problems that it

@@ -10,6 +10,9 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.servlet.http.HttpServletResponseWrapper;
 import java.io.IOException;
+import org.justonce.http.KeyHeader;
+import org.justonce.http.RequestContext;
+import org.justonce.log.CallContext;
 
 /**
  * Gives each request its {@link CallContext}, and takes it from the thread at the end. Has its
@@ -24,7 +27,7 @@ public class RequestContextFilter implements Filter {
   public RequestContextFilter() {}
 
   /** With the given headers for keys. */
-  RequestContextFilter(KeyHeader keyHeader) {
+  public RequestContextFilter(KeyHeader keyHeader) {
     this.keyHeader = keyHeader;
   }
 

@@ -1,6 +1,6 @@
 /**
- * What the layers stand on: problem details, request bodies, the database's dialect and failures,
- * periodic work, purges, log, traces, metrics, identifiers, and the caller's tenant. It ships in
- * the libraries, knows no business, and uses no other package of this application.
+ * The types that hosts name in their code and descriptors: problems, the caller's tenant, and two
+ * servlet filters. The work behind them is done in packages such as {@code problem} and {@code
+ * http}.
  */
 package org.justonce.platform;

@@ -10,10 +10,10 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.io.IOException;
 import java.util.Locale;
-import org.justonce.application.http.FileResponse;
-import org.justonce.application.http.PreferredLanguage;
-import org.justonce.platform.CommonProblem;
+import org.justonce.node.http.FileResponse;
+import org.justonce.node.http.PreferredLanguage;
 import org.justonce.platform.ProblemException;
+import org.justonce.problem.CommonProblem;
 import org.justonce.security.Roles;
 import org.justonce.spreadsheet.TableFormat;
 

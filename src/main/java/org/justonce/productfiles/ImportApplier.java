@@ -2,7 +2,7 @@ package org.justonce.productfiles;
 
 import jakarta.inject.Inject;
 import org.justonce.catalogue.ProductBatchWriter;
-import org.justonce.platform.NodeSingleton;
+import org.justonce.container.NodeSingleton;
 
 /** Applies a product import in batches, so that orders wait only briefly for product locks. */
 @NodeSingleton

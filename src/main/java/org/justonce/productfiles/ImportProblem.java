@@ -2,8 +2,8 @@ package org.justonce.productfiles;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
-import org.justonce.platform.ProblemCatalog;
 import org.justonce.platform.ProblemType;
+import org.justonce.problem.ProblemCatalog;
 
 /** The problem types of the product import API. */
 public enum ImportProblem implements ProblemType {

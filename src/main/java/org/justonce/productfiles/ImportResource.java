@@ -16,11 +16,11 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
-import org.justonce.application.http.FileBody;
-import org.justonce.application.http.FileUpload;
-import org.justonce.application.http.QueryParams;
-import org.justonce.application.paging.QueryParameter;
 import org.justonce.idempotency.Idempotent;
+import org.justonce.node.http.FileBody;
+import org.justonce.node.http.FileUpload;
+import org.justonce.node.http.QueryParams;
+import org.justonce.node.paging.QueryParameter;
 import org.justonce.platform.Problem;
 import org.justonce.security.Roles;
 

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.util.BitSet;
 import java.util.List;
 import org.justonce.catalogue.ProductQueries;
-import org.justonce.platform.NodeSingleton;
+import org.justonce.container.NodeSingleton;
 import org.justonce.spreadsheet.Column;
 import org.justonce.spreadsheet.NumberReader;
 import org.justonce.spreadsheet.Row;

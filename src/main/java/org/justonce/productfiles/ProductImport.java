@@ -1,6 +1,6 @@
 package org.justonce.productfiles;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
@@ -11,10 +11,10 @@ import jakarta.persistence.Enumerated;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.time.Instant;
-import org.justonce.application.json.StoredJson;
 import org.justonce.catalogue.ProductBatchWriter;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.StoredInstant;
+import org.justonce.node.json.StoredJson;
+import org.justonce.sql.Identifiers;
+import org.justonce.sql.StoredInstant;
 
 /** The import of one file of products. */
 @Entity

@@ -11,12 +11,12 @@ import org.justonce.catalogue.Product;
 import org.justonce.catalogue.ProductChange;
 import org.justonce.catalogue.PutProduct;
 import org.justonce.catalogue.StockLevel;
-import org.justonce.platform.StoredText;
 import org.justonce.spreadsheet.Cell;
 import org.justonce.spreadsheet.NumberReader;
 import org.justonce.spreadsheet.Row;
 import org.justonce.spreadsheet.TableException;
 import org.justonce.spreadsheet.TableProblem.Code;
+import org.justonce.text.StoredText;
 
 /** Parses the rows of one product file, and validates them against the current products. */
 final class ProductRowParser {

@@ -2,7 +2,7 @@ package org.justonce.provider;
 
 import jakarta.json.JsonObject;
 import java.time.Instant;
-import org.justonce.application.json.StoredJson;
+import org.justonce.node.json.StoredJson;
 
 /**
  * A request to a provider for a page on which the customer pays an order. It is the same each time

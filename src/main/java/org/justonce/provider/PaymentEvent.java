@@ -1,7 +1,7 @@
 package org.justonce.provider;
 
 import java.util.Optional;
-import org.justonce.application.json.Nfc;
+import org.justonce.node.json.Nfc;
 import org.justonce.payment.PaymentFact;
 import org.justonce.payment.hold.AuthorizationFact;
 import org.justonce.payment.reversal.PaymentReversalFact;

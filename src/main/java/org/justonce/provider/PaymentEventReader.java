@@ -1,6 +1,6 @@
 package org.justonce.provider;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonObject;
 import jakarta.json.JsonString;
@@ -15,20 +15,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.justonce.application.BusinessTime;
-import org.justonce.application.json.Nfc;
-import org.justonce.application.json.RequestDocument;
-import org.justonce.application.json.TimestampField;
-import org.justonce.messaging.UnusableMessageException;
+import org.justonce.business.BusinessTime;
+import org.justonce.messaging.inbox.UnusableMessageException;
+import org.justonce.node.json.Nfc;
+import org.justonce.node.json.RequestDocument;
+import org.justonce.node.json.TimestampField;
 import org.justonce.payment.PaymentFact;
 import org.justonce.payment.ProviderName;
 import org.justonce.payment.hold.AuthorizationFact;
 import org.justonce.payment.reversal.PaymentReversalFact;
 import org.justonce.platform.FieldError;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.StoredInstant;
-import org.justonce.platform.StoredText;
-import org.justonce.platform.StrictJson;
+import org.justonce.sql.Identifiers;
+import org.justonce.sql.StoredInstant;
+import org.justonce.text.StoredText;
+import org.justonce.text.StrictJson;
 
 /** Reads the events of payment providers; members that it does not know are ignored. */
 public final class PaymentEventReader {

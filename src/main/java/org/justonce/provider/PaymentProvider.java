@@ -11,14 +11,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import org.justonce.log.Log;
 import org.justonce.outbound.OutboundSwitch;
 import org.justonce.payment.hold.AuthorizationSnapshot;
-import org.justonce.platform.Log;
-import org.justonce.platform.StoredInstant;
 import org.justonce.provider.ProviderOutcome.Cause;
 import org.justonce.recovery.Recoveries;
 import org.justonce.recovery.Recovery;
 import org.justonce.refund.RefundRequest;
+import org.justonce.sql.StoredInstant;
 
 /**
  * A payment provider, whatever its protocol. Each call to it ends here as done, not done or

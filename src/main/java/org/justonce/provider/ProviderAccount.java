@@ -2,7 +2,7 @@ package org.justonce.provider;
 
 import java.time.Duration;
 import java.time.Instant;
-import org.justonce.platform.StoredInstant;
+import org.justonce.sql.StoredInstant;
 
 /**
  * A provider's reconciliation state, shared by all nodes. Fields without a value are null.

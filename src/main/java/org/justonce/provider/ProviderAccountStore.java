@@ -8,11 +8,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
-import org.justonce.platform.Database;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.Log;
-import org.justonce.platform.SqlQuery;
-import org.justonce.platform.StoredInstant;
+import org.justonce.dialect.SqlQuery;
+import org.justonce.log.Log;
+import org.justonce.sql.Database;
+import org.justonce.sql.Identifiers;
+import org.justonce.sql.StoredInstant;
 
 /**
  * Stores each payment provider's state: this deployment's id, the event cursor, and any failure.

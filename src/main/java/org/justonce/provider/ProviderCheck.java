@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.justonce.application.LoopbackListeners;
+import org.justonce.node.LoopbackListeners;
 import org.justonce.setting.Check;
 import org.justonce.setting.CheckReport;
 import org.justonce.setting.CheckSettings;

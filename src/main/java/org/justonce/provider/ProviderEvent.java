@@ -1,6 +1,6 @@
 package org.justonce.provider;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
@@ -9,8 +9,8 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.time.Instant;
-import org.justonce.application.json.NullableText;
-import org.justonce.application.paging.ListCursor;
+import org.justonce.node.json.NullableText;
+import org.justonce.node.paging.ListCursor;
 
 /** A provider's event that is stored for operators, usually because it could not be applied. */
 @Entity

@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
-import org.justonce.application.paging.ListCursor;
 import org.justonce.messaging.Delivery;
-import org.justonce.platform.Database;
-import org.justonce.platform.ListQuery;
-import org.justonce.platform.StoredInstant;
+import org.justonce.node.paging.ListCursor;
+import org.justonce.sql.Database;
+import org.justonce.sql.ListQuery;
+import org.justonce.sql.StoredInstant;
 
 /** Stores the provider events that need an operator's attention, so that none is silently lost. */
 @ApplicationScoped

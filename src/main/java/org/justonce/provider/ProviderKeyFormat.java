@@ -1,7 +1,7 @@
 package org.justonce.provider;
 
 import org.justonce.payment.hold.AuthorizationSnapshot;
-import org.justonce.platform.Sha256;
+import org.justonce.text.Sha256;
 
 /**
  * Builds idempotency keys in the format that a provider accepts. A payment attempt keeps the key

@@ -1,16 +1,16 @@
 package org.justonce.provider;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonObject;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.io.IOException;
-import org.justonce.application.json.Nfc;
-import org.justonce.application.json.RequestDocument;
+import org.justonce.node.json.Nfc;
+import org.justonce.node.json.RequestDocument;
 import org.justonce.platform.FieldError;
-import org.justonce.platform.StoredText;
-import org.justonce.platform.StrictJson;
+import org.justonce.text.StoredText;
+import org.justonce.text.StrictJson;
 
 /**
  * A payment as its provider names it.

@@ -2,8 +2,8 @@ package org.justonce.provider;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
-import org.justonce.platform.ProblemCatalog;
 import org.justonce.platform.ProblemType;
+import org.justonce.problem.ProblemCatalog;
 
 /** Why a payment could not be opened at its provider. */
 public enum ProviderProblem implements ProblemType {

@@ -3,10 +3,10 @@ package org.justonce.provider;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.io.IOException;
-import org.justonce.application.json.Nfc;
-import org.justonce.application.json.RequestDocument;
+import org.justonce.node.json.Nfc;
+import org.justonce.node.json.RequestDocument;
 import org.justonce.payment.reversal.RefundStatus;
-import org.justonce.platform.StoredText;
+import org.justonce.text.StoredText;
 
 /**
  * A provider's response to a refund request.

@@ -12,7 +12,7 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.justonce.platform.FieldErrorCode;
+import org.justonce.text.FieldErrorCode;
 
 /** An absolute http or https URL with a host. */
 @FieldErrorCode("form")

@@ -1,6 +1,6 @@
 package org.justonce.provider;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonObjectBuilder;
 import java.nio.ByteBuffer;
@@ -8,7 +8,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import org.justonce.messaging.Delivery;
 import org.justonce.payment.hold.AuthorizationSnapshot;
-import org.justonce.platform.Sha256;
+import org.justonce.text.Sha256;
 
 /** The result of verifying and translating a provider's webhook request. */
 public sealed interface WebhookResult {

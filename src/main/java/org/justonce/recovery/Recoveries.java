@@ -9,9 +9,9 @@ import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.justonce.platform.Database;
-import org.justonce.platform.ListQuery;
-import org.justonce.platform.StoredInstant;
+import org.justonce.sql.Database;
+import org.justonce.sql.ListQuery;
+import org.justonce.sql.StoredInstant;
 
 /** The store of detected recoveries: database restores and failovers that may have lost commits. */
 @ApplicationScoped

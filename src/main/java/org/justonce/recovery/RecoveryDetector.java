@@ -15,9 +15,9 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.sql.DataSource;
-import org.justonce.platform.Log;
-import org.justonce.platform.SqlDialect;
-import org.justonce.platform.SqlQuery;
+import org.justonce.dialect.SqlDialect;
+import org.justonce.dialect.SqlQuery;
+import org.justonce.log.Log;
 
 /**
  * Compares the heartbeat row with the database server's identity and this node's last beat (the

@@ -9,9 +9,9 @@ import jakarta.persistence.PersistenceException;
 import java.sql.SQLException;
 import java.time.Duration;
 import javax.sql.DataSource;
-import org.justonce.application.Configured;
-import org.justonce.application.job.JobSchedule;
-import org.justonce.platform.Figures;
+import org.justonce.metrics.Figures;
+import org.justonce.node.Configured;
+import org.justonce.node.job.JobSchedule;
 import org.justonce.setting.Setting;
 
 /** Checks periodically for recoveries: database restores or failovers that may lose commits. */

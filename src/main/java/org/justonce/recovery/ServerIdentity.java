@@ -10,10 +10,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
-import org.justonce.application.schema.Replication;
-import org.justonce.platform.Log;
-import org.justonce.platform.SqlDialect;
-import org.justonce.platform.SqlQuery;
+import org.justonce.dialect.SqlDialect;
+import org.justonce.dialect.SqlQuery;
+import org.justonce.log.Log;
+import org.justonce.node.schema.Replication;
 
 /**
  * The facts that distinguish a database server from a restored copy and from a promoted standby.

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import org.justonce.application.Refusal;
-import org.justonce.application.json.Nfc;
+import org.justonce.business.Refusal;
+import org.justonce.node.json.Nfc;
 import org.justonce.order.HistoryNote;
 import org.justonce.order.OrderProblem;
 import org.justonce.order.command.PlaceOrder;
@@ -28,7 +28,7 @@ import org.justonce.payment.receipt.RequestedRefund;
 import org.justonce.payment.reversal.PaymentReversalFact;
 import org.justonce.payment.reversal.PaymentReversalFact.Change;
 import org.justonce.payment.reversal.RefundStatus;
-import org.justonce.platform.StoredInstant;
+import org.justonce.sql.StoredInstant;
 
 /**
  * A refund requested through this service, and retried until the provider responds. The provider's

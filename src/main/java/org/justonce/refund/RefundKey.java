@@ -1,9 +1,9 @@
 package org.justonce.refund;
 
 import java.util.List;
-import org.justonce.application.Refusal;
+import org.justonce.business.Refusal;
 import org.justonce.idempotency.IdempotencyProblem;
-import org.justonce.platform.Sha256;
+import org.justonce.text.Sha256;
 
 /**
  * The idempotency key of a refund request. It stays with the refund, after the stored response has

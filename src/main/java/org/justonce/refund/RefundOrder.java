@@ -5,13 +5,13 @@ import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.util.List;
-import org.justonce.application.json.Nfc;
-import org.justonce.application.json.RequestDocument;
+import org.justonce.node.json.Nfc;
+import org.justonce.node.json.RequestDocument;
 import org.justonce.order.command.EachSkuOnce;
 import org.justonce.order.command.PlaceOrder;
-import org.justonce.platform.Identifiers;
 import org.justonce.platform.ProblemException;
-import org.justonce.platform.StoredText;
+import org.justonce.sql.Identifiers;
+import org.justonce.text.StoredText;
 
 /**
  * The command to refund part or all of an order.

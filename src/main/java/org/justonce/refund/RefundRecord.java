@@ -1,6 +1,6 @@
 package org.justonce.refund;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
@@ -10,12 +10,12 @@ import java.time.LocalDate;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
-import org.justonce.application.json.Nfc;
-import org.justonce.application.json.NullableText;
-import org.justonce.application.json.RequestDocument;
+import org.justonce.node.json.Nfc;
+import org.justonce.node.json.NullableText;
+import org.justonce.node.json.RequestDocument;
 import org.justonce.payment.ProviderName;
 import org.justonce.payment.ValueDate;
-import org.justonce.platform.StoredText;
+import org.justonce.text.StoredText;
 
 /**
  * An operator's word about a refund. Recording it sends no money. Each field but the outcome may be

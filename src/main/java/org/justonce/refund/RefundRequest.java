@@ -2,7 +2,7 @@ package org.justonce.refund;
 
 import java.time.Instant;
 import org.justonce.payment.reversal.PaymentReversalFact;
-import org.justonce.platform.StoredInstant;
+import org.justonce.sql.StoredInstant;
 
 /**
  * A request to a provider to refund part or all of one payment.

@@ -1,7 +1,7 @@
 package org.justonce.refund;
 
 import java.util.List;
-import org.justonce.application.Refusal;
+import org.justonce.business.Refusal;
 import org.justonce.order.plan.Plan;
 import org.justonce.order.plan.PlanResult;
 

@@ -6,15 +6,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.justonce.accounting.ownership.TenantTable;
-import org.justonce.application.TenantScope;
-import org.justonce.application.json.Nfc;
-import org.justonce.application.paging.TimeSlice;
+import org.justonce.business.TenantScope;
+import org.justonce.container.NodeSingleton;
+import org.justonce.node.json.Nfc;
+import org.justonce.node.paging.TimeSlice;
 import org.justonce.payment.reversal.PaymentReversalFact;
 import org.justonce.payment.reversal.RefundStatus;
-import org.justonce.platform.Database;
-import org.justonce.platform.LayersUnit;
-import org.justonce.platform.ListQuery;
-import org.justonce.platform.NodeSingleton;
+import org.justonce.sql.Database;
+import org.justonce.sql.LayersUnit;
+import org.justonce.sql.ListQuery;
 
 /** Stores refund requests. Transaction: the caller's. */
 @NodeSingleton

@@ -1,13 +1,13 @@
 package org.justonce.refund;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.time.Instant;
 import java.util.List;
-import org.justonce.application.json.NullableText;
-import org.justonce.application.paging.ListCursor;
+import org.justonce.node.json.NullableText;
+import org.justonce.node.paging.ListCursor;
 import org.justonce.order.command.PlaceOrder;
 import org.justonce.order.command.ReturnLines;
 import org.justonce.payment.reversal.RefundStatus;

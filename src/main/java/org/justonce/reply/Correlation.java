@@ -1,6 +1,6 @@
 package org.justonce.reply;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
@@ -9,10 +9,10 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Objects;
 import java.util.Optional;
-import org.justonce.application.json.NullableText;
-import org.justonce.application.json.StoredJson;
 import org.justonce.messaging.IdempotentReceiver;
-import org.justonce.messaging.MessageOrigin;
+import org.justonce.messaging.inbox.MessageOrigin;
+import org.justonce.node.json.NullableText;
+import org.justonce.node.json.StoredJson;
 
 /**
  * The id by which a requester matches a reply to its request. A reply repeats the request's

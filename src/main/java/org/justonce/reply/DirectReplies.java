@@ -8,13 +8,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Function;
-import org.justonce.messaging.OutgoingMessage;
-import org.justonce.messaging.TransactedSender;
-import org.justonce.platform.CallContext;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.Log;
+import org.justonce.log.CallContext;
+import org.justonce.log.Log;
+import org.justonce.messaging.jms.OutgoingMessage;
+import org.justonce.messaging.jms.TransactedSender;
 import org.justonce.platform.Problem;
-import org.justonce.platform.Sha256;
+import org.justonce.sql.Identifiers;
+import org.justonce.text.Sha256;
 
 /**
  * Sends JMS replies immediately when they cannot be stored: the reply table holds only one reply

@@ -13,11 +13,11 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.justonce.dialect.SqlQuery;
+import org.justonce.log.CallContext;
 import org.justonce.messaging.Delivery;
-import org.justonce.platform.CallContext;
-import org.justonce.platform.Database;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.SqlQuery;
+import org.justonce.sql.Database;
+import org.justonce.sql.Identifiers;
 
 /**
  * Stores JMS replies in the transaction of the effect that they report. A node claims a reply for a

@@ -7,9 +7,9 @@ import jakarta.persistence.Table;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
-import org.justonce.messaging.OutgoingMessage;
-import org.justonce.platform.StoredInstant;
-import org.justonce.platform.TraceContext;
+import org.justonce.log.TraceContext;
+import org.justonce.messaging.jms.OutgoingMessage;
+import org.justonce.sql.StoredInstant;
 
 /** The stored reply to a JMS request, kept as long as its id is remembered for deduplication. */
 @Entity

@@ -1,6 +1,6 @@
 package org.justonce.reply;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.jms.DeliveryMode;
 import jakarta.jms.Destination;
@@ -17,12 +17,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.justonce.application.json.StoredJson;
+import org.justonce.log.TraceContext;
 import org.justonce.messaging.IdempotentReceiver;
-import org.justonce.messaging.MessageOrigin;
-import org.justonce.messaging.OutgoingMessage;
-import org.justonce.messaging.UnusableMessageException;
-import org.justonce.platform.TraceContext;
+import org.justonce.messaging.inbox.MessageOrigin;
+import org.justonce.messaging.inbox.UnusableMessageException;
+import org.justonce.messaging.jms.OutgoingMessage;
+import org.justonce.node.json.StoredJson;
 
 /** The name of the queue or topic, and the correlation id, for the reply to a JMS request. */
 record ReplyAddress(String destination, boolean isTopic, Correlation correlation) {

@@ -16,12 +16,12 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Collectors;
-import org.justonce.application.Configured;
-import org.justonce.application.job.JobSchedule;
-import org.justonce.messaging.TransactedSender;
-import org.justonce.platform.Figures;
-import org.justonce.platform.Log;
-import org.justonce.platform.WakeUp;
+import org.justonce.background.WakeUp;
+import org.justonce.log.Log;
+import org.justonce.messaging.jms.TransactedSender;
+import org.justonce.metrics.Figures;
+import org.justonce.node.Configured;
+import org.justonce.node.job.JobSchedule;
 import org.justonce.setting.Setting;
 
 /**

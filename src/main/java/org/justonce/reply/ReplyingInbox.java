@@ -16,22 +16,22 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.justonce.application.Configured;
-import org.justonce.application.json.RequestDocument;
+import org.justonce.log.Log;
 import org.justonce.messaging.Delivery;
 import org.justonce.messaging.DeliveryFailedException;
-import org.justonce.messaging.Destinations;
 import org.justonce.messaging.IdempotentReceiver;
 import org.justonce.messaging.MessageIdReusedException;
 import org.justonce.messaging.MessagingProblem;
-import org.justonce.messaging.QueueReader;
-import org.justonce.messaging.UnusableMessageException;
-import org.justonce.platform.CommonProblem;
-import org.justonce.platform.Log;
+import org.justonce.messaging.inbox.QueueReader;
+import org.justonce.messaging.inbox.UnusableMessageException;
+import org.justonce.messaging.jms.Destinations;
+import org.justonce.node.Configured;
+import org.justonce.node.json.RequestDocument;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
-import org.justonce.platform.StrictJson;
+import org.justonce.problem.CommonProblem;
 import org.justonce.setting.Setting;
+import org.justonce.text.StrictJson;
 
 /**
  * Deduplicates JMS messages through the {@link org.justonce.messaging.Inbox}, and stores a reply

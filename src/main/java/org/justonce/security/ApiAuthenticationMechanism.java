@@ -10,12 +10,12 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.Optional;
-import org.justonce.application.transfer.RequestFraming;
-import org.justonce.platform.Database;
-import org.justonce.platform.KeyHeader;
-import org.justonce.platform.Log;
-import org.justonce.platform.RequestContext;
-import org.justonce.platform.StoreFailure;
+import org.justonce.dialect.StoreFailure;
+import org.justonce.http.KeyHeader;
+import org.justonce.http.RequestContext;
+import org.justonce.log.Log;
+import org.justonce.node.transfer.RequestFraming;
+import org.justonce.sql.Database;
 
 /**
  * The container's way in. To the operators' part of the API with an API key on each request, see

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.justonce.application.TenantScope;
+import org.justonce.business.TenantScope;
 import org.justonce.platform.CallerTenant;
-import org.justonce.platform.Sha256;
+import org.justonce.text.Sha256;
 
 /**
  * An authenticated caller.

@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.justonce.platform.StoredInstant;
+import org.justonce.sql.StoredInstant;
 
 /**
  * A caller's key, as far as it is stored: its hash, and whom it names. It is taken until it is

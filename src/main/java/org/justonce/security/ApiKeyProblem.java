@@ -3,8 +3,8 @@ package org.justonce.security;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import org.justonce.platform.Problem;
-import org.justonce.platform.ProblemCatalog;
 import org.justonce.platform.ProblemType;
+import org.justonce.problem.ProblemCatalog;
 
 /** Why an API key cannot be shown, replaced or revoked. */
 public enum ApiKeyProblem implements ProblemType {

@@ -9,10 +9,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.justonce.application.TenantScope;
+import org.justonce.business.TenantScope;
 import org.justonce.platform.FieldError;
 import org.justonce.platform.Problem;
-import org.justonce.platform.Sha256;
+import org.justonce.text.Sha256;
 
 /**
  * Makes, replaces and revokes API keys. Whatever is asked for, and by however many at once, a key

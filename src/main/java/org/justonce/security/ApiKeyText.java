@@ -3,7 +3,7 @@ package org.justonce.security;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.regex.Pattern;
-import org.justonce.platform.AsciiClass;
+import org.justonce.text.AsciiClass;
 
 /** The text of an API key, which its client sends and nobody stores. */
 public final class ApiKeyText {

@@ -1,11 +1,11 @@
 package org.justonce.security;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonObject;
 import java.time.Instant;
 import java.util.List;
-import org.justonce.application.json.NullableText;
+import org.justonce.node.json.NullableText;
 
 /**
  * An API key as operators see it: never its text, nor the hash of it.

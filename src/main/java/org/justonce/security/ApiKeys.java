@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.justonce.application.TenantScope;
-import org.justonce.platform.Database;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.ListQuery;
-import org.justonce.platform.Log;
+import org.justonce.business.TenantScope;
+import org.justonce.log.Log;
+import org.justonce.sql.Database;
+import org.justonce.sql.Identifiers;
+import org.justonce.sql.ListQuery;
 
 /**
  * The API keys in the database, whose clock judges them. Unless they say otherwise, the methods

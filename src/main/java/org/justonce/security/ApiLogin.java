@@ -10,19 +10,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.regex.Pattern;
-import org.justonce.platform.AsciiClass;
+import org.justonce.container.NodeSingleton;
+import org.justonce.dialect.StoreFailure;
+import org.justonce.http.KeyHeader;
+import org.justonce.log.Log;
+import org.justonce.node.http.ProblemResponse;
 import org.justonce.platform.CallerTenant;
-import org.justonce.platform.CommonProblem;
-import org.justonce.platform.Database;
-import org.justonce.platform.FairQueue;
-import org.justonce.platform.KeyHeader;
-import org.justonce.platform.Log;
-import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.Problem;
-import org.justonce.platform.ProblemResponse;
 import org.justonce.platform.ProblemType;
-import org.justonce.platform.Sha256;
-import org.justonce.platform.StoreFailure;
+import org.justonce.problem.CommonProblem;
+import org.justonce.sql.Database;
+import org.justonce.text.AsciiClass;
+import org.justonce.text.Sha256;
+import org.justonce.throttle.FairQueue;
 
 /**
  * Authenticates each API request by its Bearer API key or access token. It uses no sessions,

@@ -33,7 +33,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
-import org.justonce.platform.Sha256;
+import org.justonce.text.Sha256;
 
 /**
  * One OpenID Connect login by the authorization code flow with PKCE.

@@ -3,7 +3,7 @@ package org.justonce.security;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import org.justonce.application.Version;
+import org.justonce.node.Version;
 
 /** What holds for all answers of the console, and its plain page for when there is no other. */
 public final class ConsoleAnswer {

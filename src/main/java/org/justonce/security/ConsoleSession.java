@@ -8,8 +8,8 @@ import java.io.Serializable;
 import java.net.URI;
 import java.time.Instant;
 import java.util.Optional;
-import org.justonce.platform.Log;
-import org.justonce.platform.Sha256;
+import org.justonce.log.Log;
+import org.justonce.text.Sha256;
 
 /**
  * The session of an operator in the console. It knows who has signed on, or the hash of the

@@ -11,8 +11,8 @@ import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.regex.Pattern;
-import org.justonce.application.Configured;
-import org.justonce.platform.NodeSingleton;
+import org.justonce.container.NodeSingleton;
+import org.justonce.node.Configured;
 import org.justonce.setting.Setting;
 
 /**

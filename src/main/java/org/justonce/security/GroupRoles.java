@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.justonce.platform.CallerTenant;
-import org.justonce.platform.Sha256;
-import org.justonce.platform.StoredText;
+import org.justonce.text.Sha256;
+import org.justonce.text.StoredText;
 
 /**
  * Maps the claims of an OpenID Connect token to a caller with roles and a tenant.

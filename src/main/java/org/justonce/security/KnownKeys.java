@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import org.justonce.platform.NodeSingleton;
+import org.justonce.container.NodeSingleton;
 
 /**
  * Knows API keys by the SHA-256 of their text. A key that was good stays good here for {@value

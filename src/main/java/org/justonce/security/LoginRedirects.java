@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import jakarta.servlet.http.HttpServletRequest;
 import java.net.URLEncoder;
 import java.util.regex.Pattern;
-import org.justonce.platform.KeyHeader;
+import org.justonce.http.KeyHeader;
 
 /** Builds the redirects to the console's login page and back to the requested page. */
 public final class LoginRedirects {

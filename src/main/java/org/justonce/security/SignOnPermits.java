@@ -4,8 +4,8 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
-import org.justonce.platform.FairQueue;
-import org.justonce.platform.NodeSingleton;
+import org.justonce.container.NodeSingleton;
+import org.justonce.throttle.FairQueue;
 
 /**
  * Limits the requests that may wait for the identity provider. Anybody can send them, since the

@@ -14,9 +14,9 @@ import java.net.URI;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.util.stream.Stream;
-import org.justonce.application.transfer.Transfer;
-import org.justonce.platform.FairQueue;
-import org.justonce.platform.Log;
+import org.justonce.log.Log;
+import org.justonce.node.transfer.Transfer;
+import org.justonce.throttle.FairQueue;
 
 /**
  * Redirects the browser to the identity provider, and logs the user in on the callback.

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.justonce.accounting.journal.JournalJobs;
 import org.justonce.accounting.journal.JournalPosting;
-import org.justonce.application.job.JobSchedule;
+import org.justonce.container.NodeSingleton;
+import org.justonce.log.Log;
+import org.justonce.node.job.JobSchedule;
 import org.justonce.payment.JournalMarks;
-import org.justonce.platform.Log;
-import org.justonce.platform.NodeSingleton;
 
 /** The periodic jobs that link older money by id, and enter it into the journal. */
 @NodeSingleton

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.justonce.it.rig.Ports;
+import org.justonce.fixture.Ports;
 
 /** Tests what a consumer and a browser of the resource adapter get of an oversized message. */
 class MessageSizeLimitTest {

@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.justonce.application.json.RequestDocument;
+import org.justonce.node.json.RequestDocument;
 import org.justonce.payment.AmountRule;
 import org.justonce.payment.Decision;
 import org.justonce.payment.PaymentFact;
 import org.justonce.platform.FieldError;
 import org.justonce.platform.ProblemException;
-import org.justonce.platform.StrictJson;
+import org.justonce.text.StrictJson;
 
 class MarkOrderPaidTest {
 

@@ -1,6 +1,6 @@
 package org.justonce.admin;
 
-import org.justonce.platform.Transactions;
+import org.justonce.fixture.Transactions;
 
 /** Creates an {@link AuditLog} on a test database. */
 public final class TestedAudit {

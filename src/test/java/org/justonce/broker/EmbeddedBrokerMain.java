@@ -8,7 +8,7 @@ import java.util.Optional;
 import org.apache.activemq.artemis.core.server.ActiveMQServer;
 import org.apache.activemq.artemis.core.server.embedded.EmbeddedActiveMQ;
 import org.justonce.it.rig.JournalStallPlugin;
-import org.justonce.messaging.Destinations;
+import org.justonce.messaging.jms.Destinations;
 
 /** The embedded broker in a process of its own, for servers that cannot embed it. */
 public final class EmbeddedBrokerMain {

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.justonce.messaging.Destinations;
+import org.justonce.messaging.jms.Destinations;
 
 class EmbeddedBrokerSettingsTest {
 

@@ -31,14 +31,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.justonce.fixture.JsonText;
+import org.justonce.fixture.Ports;
 import org.justonce.it.rig.BrokerUsers;
 import org.justonce.it.rig.ExampleBroker;
-import org.justonce.it.rig.JsonText;
-import org.justonce.it.rig.Ports;
 import org.justonce.it.rig.ServerSetup;
-import org.justonce.messaging.Destinations;
-import org.justonce.messaging.OutgoingMessage;
 import org.justonce.messaging.TestedSender;
+import org.justonce.messaging.jms.Destinations;
+import org.justonce.messaging.jms.OutgoingMessage;
 import org.justonce.setting.Setting;
 
 /**

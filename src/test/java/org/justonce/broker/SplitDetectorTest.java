@@ -12,10 +12,10 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.OnEachDatabase;
-import org.justonce.platform.TestDatabase;
-import org.justonce.platform.Transactions;
+import org.justonce.fixture.OnEachDatabase;
+import org.justonce.fixture.TestDatabase;
+import org.justonce.fixture.Transactions;
+import org.justonce.sql.Identifiers;
 
 /**
  * Tests that nodes detect a split brain, in which both brokers of a pair are active. A broker's

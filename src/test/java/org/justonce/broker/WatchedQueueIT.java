@@ -41,11 +41,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.adapter.PairAdapter;
-import org.justonce.it.rig.Ports;
+import org.justonce.fixture.Ports;
+import org.justonce.fixture.Proxies;
 import org.justonce.it.rig.TcpProxy;
 import org.justonce.messaging.ConsumedQueue;
-import org.justonce.messaging.ConsumerActivity;
-import org.justonce.platform.Proxies;
+import org.justonce.messaging.inbox.ConsumerActivity;
 
 /** Tests JMS consumers on two in-process brokers, of which the first dies, hangs or stalls. */
 @Tag("proof") // This test belongs to the nightly suite.

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.justonce.platform.FakeTransactionRegistry;
-import org.justonce.platform.Proxies;
+import org.justonce.fixture.FakeTransactionRegistry;
+import org.justonce.fixture.Proxies;
 
 /** Tests the limit of orders that compete for one product. */
 @Timeout(60)

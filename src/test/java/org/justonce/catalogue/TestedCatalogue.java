@@ -2,7 +2,7 @@ package org.justonce.catalogue;
 
 import java.time.Duration;
 import java.util.Collections;
-import org.justonce.platform.Transactions;
+import org.justonce.fixture.Transactions;
 
 /** The catalogue's services for tests without a server. They join the caller's transaction. */
 public record TestedCatalogue(

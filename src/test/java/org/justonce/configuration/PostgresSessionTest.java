@@ -10,7 +10,7 @@ import java.sql.Statement;
 import javax.sql.DataSource;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.justonce.platform.OnPostgres;
+import org.justonce.fixture.OnPostgres;
 
 /** Tests the SQL that the servers run on each new connection. */
 @OnPostgres

@@ -8,14 +8,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.justonce.accounting.ownership.TenantTable;
-import org.justonce.application.TenantScope;
+import org.justonce.business.TenantScope;
+import org.justonce.fixture.Rivals;
 import org.justonce.inquiry.Ownership;
 import org.justonce.order.MoneyFixture;
 import org.justonce.order.TestedOrders;
 import org.justonce.payment.AmountRule;
 import org.justonce.payment.PaymentView;
 import org.justonce.payment.reversal.PaymentReversalFact.Change;
-import org.justonce.platform.Rivals;
 import org.justonce.refund.booking.PaymentReversalResult;
 
 /** Tests operators' corrections of the books. */

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.justonce.it.rig.JsonText;
+import org.justonce.fixture.JsonText;
 import org.justonce.order.MoneyFixture;
 import org.justonce.order.plan.OrderEffect;
 import org.justonce.order.plan.Plan;

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.justonce.application.TenantScope;
+import org.justonce.business.TenantScope;
 import org.justonce.order.MoneyFixture;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Door;

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.demo.provider.TestProvider;
 import org.justonce.demo.web.Reply;
 import org.justonce.demo.web.WebServer;
-import org.justonce.it.rig.Ports;
+import org.justonce.fixture.Ports;
 
 /** Tests what the shop and the demo say when they cannot start. A stub stands in for Justonce. */
 class StartupTest {

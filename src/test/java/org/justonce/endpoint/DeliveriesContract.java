@@ -11,9 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.justonce.platform.Identifiers;
+import org.justonce.fixture.Rivals;
 import org.justonce.platform.ProblemException;
-import org.justonce.platform.Rivals;
+import org.justonce.sql.Identifiers;
 
 /**
  * Tests the queueing, ordering and retries of webhook deliveries on a real database. The call

@@ -1,6 +1,6 @@
 package org.justonce.endpoint;
 
-import org.justonce.platform.OnDerby;
+import org.justonce.fixture.OnDerby;
 
 /** Runs the webhook delivery tests on Derby. */
 @OnDerby

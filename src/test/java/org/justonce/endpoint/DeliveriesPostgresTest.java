@@ -3,7 +3,7 @@ package org.justonce.endpoint;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
-import org.justonce.platform.OnPostgres;
+import org.justonce.fixture.OnPostgres;
 
 /** Runs the webhook delivery tests on PostgreSQL. */
 @OnPostgres

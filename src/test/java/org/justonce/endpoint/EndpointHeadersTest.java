@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.justonce.application.json.RequestDocument;
-import org.justonce.platform.StrictJson;
+import org.justonce.node.json.RequestDocument;
+import org.justonce.text.StrictJson;
 
 /** Tests the validation of a webhook endpoint's custom HTTP headers. */
 class EndpointHeadersTest {

@@ -14,10 +14,10 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.justonce.application.TenantScope;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.StoredInstant;
-import org.justonce.platform.TestDatabase;
+import org.justonce.business.TenantScope;
+import org.justonce.fixture.TestDatabase;
+import org.justonce.sql.Identifiers;
+import org.justonce.sql.StoredInstant;
 
 /** Tests resending past events from the outbox, on a real database. */
 abstract class ResendsContract {

@@ -7,10 +7,10 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
-import org.justonce.platform.Database;
-import org.justonce.platform.OnDerby;
-import org.justonce.platform.SqlQuery;
-import org.justonce.platform.TestDatabase;
+import org.justonce.dialect.SqlQuery;
+import org.justonce.fixture.OnDerby;
+import org.justonce.fixture.TestDatabase;
+import org.justonce.sql.Database;
 
 /** Tests rotating the keys that encrypt webhook secrets. Runs alone, since the keys are static. */
 @OnDerby

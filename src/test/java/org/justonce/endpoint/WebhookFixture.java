@@ -5,14 +5,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Function;
-import org.justonce.application.TenantScope;
-import org.justonce.messaging.WaitingEvent;
-import org.justonce.platform.Database;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.SqlChange;
-import org.justonce.platform.SqlQuery;
-import org.justonce.platform.StoredInstant;
-import org.justonce.platform.TestDatabase;
+import org.justonce.business.TenantScope;
+import org.justonce.dialect.SqlChange;
+import org.justonce.dialect.SqlQuery;
+import org.justonce.fixture.TestDatabase;
+import org.justonce.messaging.outbox.WaitingEvent;
+import org.justonce.sql.Database;
+import org.justonce.sql.Identifiers;
+import org.justonce.sql.StoredInstant;
 
 /** A webhook endpoint with its own tenant in a test database. Each call commits a transaction. */
 final class WebhookFixture {

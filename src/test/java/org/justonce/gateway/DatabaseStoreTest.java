@@ -6,10 +6,10 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
-import org.justonce.idempotency.IdempotencyStore;
-import org.justonce.idempotency.TestStoreFactory;
-import org.justonce.platform.OnEachDatabase;
-import org.justonce.platform.TestDatabase;
+import org.justonce.fixture.OnEachDatabase;
+import org.justonce.fixture.TestDatabase;
+import org.justonce.idempotency.store.IdempotencyStore;
+import org.justonce.idempotency.store.TestStoreFactory;
 
 /** Runs the gateway's idempotency store tests on a database, with local transactions, not JTA. */
 @OnEachDatabase

@@ -11,13 +11,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.justonce.idempotency.Fingerprint;
-import org.justonce.idempotency.IdempotencyStore.ClaimResult;
-import org.justonce.idempotency.KeyClaim;
-import org.justonce.idempotency.RecordId;
-import org.justonce.idempotency.StoredAnswer;
-import org.justonce.platform.Lifetime;
-import org.justonce.platform.Rivals;
+import org.justonce.fixture.Lifetime;
+import org.justonce.fixture.Rivals;
+import org.justonce.idempotency.key.Fingerprint;
+import org.justonce.idempotency.key.RecordId;
+import org.justonce.idempotency.store.IdempotencyStore.ClaimResult;
+import org.justonce.idempotency.store.KeyClaim;
+import org.justonce.idempotency.store.StoredAnswer;
 
 /**
  * The tests that every store of the gateway's idempotency keys must pass. A request claims a key

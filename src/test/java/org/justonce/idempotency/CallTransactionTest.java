@@ -12,11 +12,16 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.justonce.platform.CommonProblem;
-import org.justonce.platform.Database;
-import org.justonce.platform.LoggedLines;
+import org.justonce.fixture.LoggedLines;
+import org.justonce.fixture.Proxies;
+import org.justonce.idempotency.key.RecordId;
+import org.justonce.idempotency.store.IdempotencyStore;
+import org.justonce.idempotency.store.KeyClaim;
+import org.justonce.idempotency.store.OperationNotWrittenException;
+import org.justonce.idempotency.store.StoredAnswer;
 import org.justonce.platform.ProblemException;
-import org.justonce.platform.Proxies;
+import org.justonce.problem.CommonProblem;
+import org.justonce.sql.Database;
 
 /** Tests what a caller is told when the database fails during its request. */
 class CallTransactionTest {

@@ -10,10 +10,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.justonce.platform.CommonProblem;
-import org.justonce.platform.OnEachDatabase;
+import org.justonce.fixture.OnEachDatabase;
+import org.justonce.fixture.TestDatabase;
+import org.justonce.idempotency.administration.FailFastSettings;
+import org.justonce.idempotency.administration.JpaFailFastSettings;
 import org.justonce.platform.ProblemException;
-import org.justonce.platform.TestDatabase;
+import org.justonce.problem.CommonProblem;
 
 /** When protected operations are closed, and when they open again, on any database. */
 @OnEachDatabase

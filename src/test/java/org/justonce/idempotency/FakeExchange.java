@@ -24,9 +24,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.justonce.fixture.Proxies;
+import org.justonce.idempotency.admission.Patience;
 import org.justonce.platform.CallerTenant;
 import org.justonce.platform.Problem;
-import org.justonce.platform.Proxies;
 
 /**
  * One HTTP request and its response, behind the interfaces through which a server shows them to

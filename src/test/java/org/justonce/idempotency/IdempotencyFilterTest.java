@@ -24,11 +24,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.catalogue.Product;
+import org.justonce.fixture.JsonText;
+import org.justonce.fixture.OnEachDatabase;
+import org.justonce.fixture.Rivals;
+import org.justonce.fixture.TestDatabase;
 import org.justonce.idempotency.FakeExchange.Received;
-import org.justonce.it.rig.JsonText;
-import org.justonce.platform.OnEachDatabase;
-import org.justonce.platform.Rivals;
-import org.justonce.platform.TestDatabase;
+import org.justonce.idempotency.key.Fingerprint;
 
 /** Tests the API layer's claim, replay and conflict on two nodes that share a database. */
 @OnEachDatabase

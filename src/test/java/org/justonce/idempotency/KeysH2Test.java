@@ -1,6 +1,6 @@
 package org.justonce.idempotency;
 
-import org.justonce.platform.OnH2;
+import org.justonce.fixture.OnH2;
 
 /** Runs the idempotency store tests on H2. */
 @OnH2

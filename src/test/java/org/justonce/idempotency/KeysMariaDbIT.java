@@ -1,6 +1,6 @@
 package org.justonce.idempotency;
 
-import org.justonce.platform.OnMariaDb;
+import org.justonce.fixture.OnMariaDb;
 
 /** Runs the idempotency store tests on MariaDB. */
 @OnMariaDb

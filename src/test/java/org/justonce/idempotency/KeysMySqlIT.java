@@ -1,6 +1,6 @@
 package org.justonce.idempotency;
 
-import org.justonce.platform.OnMySql;
+import org.justonce.fixture.OnMySql;
 
 /** Runs the idempotency store tests on MySQL. */
 @OnMySql

@@ -11,6 +11,9 @@ import jakarta.transaction.HeuristicRollbackException;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.UserTransaction;
+import org.justonce.idempotency.store.IdempotencyStore;
+import org.justonce.idempotency.store.KeyClaim;
+import org.justonce.idempotency.store.StoredAnswer;
 
 /** Leaves a completed call uncommitted until its answer is sent; see {@link LateCommitFilter}. */
 @Alternative

@@ -5,6 +5,11 @@ import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import org.justonce.idempotency.key.Fingerprint;
+import org.justonce.idempotency.key.RecordId;
+import org.justonce.idempotency.store.IdempotencyStore;
+import org.justonce.idempotency.store.KeyClaim;
+import org.justonce.idempotency.store.StoredAnswer;
 
 /** Opens the store of records, which nobody outside its package knows, to in-container tests. */
 @ApplicationScoped

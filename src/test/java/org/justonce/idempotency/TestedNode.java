@@ -32,14 +32,22 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
-import org.justonce.platform.Database;
-import org.justonce.platform.FakeTransactionRegistry;
-import org.justonce.platform.Outcome;
-import org.justonce.platform.Outcomes;
+import org.justonce.fixture.FakeTransactionRegistry;
+import org.justonce.fixture.Proxies;
+import org.justonce.fixture.TestDatabase;
+import org.justonce.fixture.Transactions;
+import org.justonce.idempotency.administration.FailFastSettings;
+import org.justonce.idempotency.key.Fingerprint;
+import org.justonce.idempotency.key.RecordId;
+import org.justonce.idempotency.store.IdempotencyStore;
+import org.justonce.idempotency.store.JpaIdempotencyStore;
+import org.justonce.idempotency.store.RecentAnswers;
+import org.justonce.idempotency.store.RunningKeys;
+import org.justonce.idempotency.store.StoredAnswer;
+import org.justonce.metrics.Outcome;
+import org.justonce.metrics.Outcomes;
 import org.justonce.platform.ProblemException;
-import org.justonce.platform.Proxies;
-import org.justonce.platform.TestDatabase;
-import org.justonce.platform.Transactions;
+import org.justonce.sql.Database;
 
 /**
  * The idempotency layer of one node without a server: the real filters, cache and store, wired by
@@ -153,7 +161,7 @@ final class TestedNode {
         new RecentAnswers(1 << 20, cacheClockNanos::get) {
           // Ignores the real time that has passed, so that a slow commit is cached too.
           @Override
-          void remember(
+          public void remember(
               RecordId key,
               Fingerprint fingerprint,
               StoredAnswer response,

@@ -16,7 +16,7 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.justonce.application.TenantScope;
+import org.justonce.business.TenantScope;
 import org.justonce.catalogue.CatalogueProblem;
 import org.justonce.catalogue.Inventory;
 import org.justonce.messaging.Outbox;

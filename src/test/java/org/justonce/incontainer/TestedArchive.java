@@ -11,7 +11,7 @@ import org.jboss.shrinkwrap.api.importer.ZipImporter;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.justonce.idempotency.RecordedCalls;
 import org.justonce.it.rig.BuildOutput;
-import org.justonce.messaging.FactoryProbe;
+import org.justonce.messaging.jms.FactoryProbe;
 import org.justonce.order.UngatedCommands;
 
 /** The product's archive as it is shipped, with the tests' own classes and libraries beside it. */

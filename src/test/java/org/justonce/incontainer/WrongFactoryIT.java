@@ -6,7 +6,7 @@ import java.util.List;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Test;
-import org.justonce.messaging.FactoryProbe;
+import org.justonce.messaging.jms.FactoryProbe;
 
 /** Tests that the error for a wrong JMS factory, which blocks all events, names the setting. */
 @InContainer

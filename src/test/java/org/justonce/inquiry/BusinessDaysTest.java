@@ -18,14 +18,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.justonce.accounting.report.ReconciliationReport;
 import org.justonce.accounting.report.ReportColumn;
 import org.justonce.accounting.report.ReportPeriod;
-import org.justonce.application.BusinessTime;
-import org.justonce.application.TenantScope;
+import org.justonce.business.BusinessTime;
+import org.justonce.business.TenantScope;
 import org.justonce.console.page.Times;
-import org.justonce.platform.Database;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.OnEachDatabase;
-import org.justonce.platform.TestDatabase;
+import org.justonce.fixture.OnEachDatabase;
+import org.justonce.fixture.TestDatabase;
 import org.justonce.spreadsheet.TableWriter;
+import org.justonce.sql.Database;
+import org.justonce.sql.Identifiers;
 
 /** Tests days in the business time zone. It runs isolated because that zone is JVM-wide. */
 @Isolated

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.justonce.it.rig.Ports;
+import org.justonce.fixture.Ports;
 
 /** Tests the {@code check} command on an Artemis in this JVM, with the manual's broker.xml. */
 @Tag("landing")

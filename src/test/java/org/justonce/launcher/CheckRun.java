@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.justonce.it.rig.Ports;
+import org.justonce.fixture.Ports;
 import org.justonce.setting.CheckReport;
 
 /** The result of the {@code check} command, run in the test's JVM. */

@@ -18,10 +18,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.justonce.it.rig.Ports;
+import org.justonce.fixture.Ports;
+import org.justonce.fixture.Rows;
 import org.justonce.it.rig.Postgres;
 import org.justonce.it.rig.PostgresDatabase;
-import org.justonce.it.rig.Rows;
 
 /** Tests the {@code check} command on a PostgreSQL of its own, which asks for passwords. */
 @Tag("database")

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.justonce.it.rig.Ports;
+import org.justonce.fixture.Ports;
 
 /** Tests the checks before the development server's start. {@code QuickStartIT} has the locks. */
 class DevelopmentCheckTest {

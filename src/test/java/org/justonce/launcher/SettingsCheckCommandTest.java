@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.justonce.it.rig.Ports;
+import org.justonce.fixture.Ports;
 
 /** Tests what the {@code check} command says without a database or broker. */
 class SettingsCheckCommandTest {

@@ -7,6 +7,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.messaging.inbox.IbmMq;
+import org.justonce.messaging.inbox.ReceivedEvent;
+import org.justonce.messaging.outbox.WaitingEvent;
 
 /** Tests the ids of the messages that an outbox sends, as a broker and an inbox read them. */
 class EventMessagesTest {

@@ -16,9 +16,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.justonce.platform.Database;
-import org.justonce.platform.LoggedLines;
-import org.justonce.platform.StoreProbe;
+import org.justonce.fixture.LoggedLines;
+import org.justonce.messaging.inbox.ConsumerBulkhead;
+import org.justonce.messaging.inbox.StoreOutage;
+import org.justonce.sql.Database;
+import org.justonce.sql.StoreProbe;
 
 /** Tests message delivery while the database is reachable but rejects statements. */
 class IdempotentReceiverTest {
@@ -44,7 +46,7 @@ class IdempotentReceiverTest {
         },
         new ConsumerBulkhead() {
           @Override
-          void run(Runnable work) {
+          public void run(Runnable work) {
             work.run();
           }
         },

@@ -20,13 +20,15 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.justonce.catalogue.Product;
-import org.justonce.platform.Database;
-import org.justonce.platform.OnEachDatabase;
-import org.justonce.platform.Purge;
-import org.justonce.platform.PurgeRule;
-import org.justonce.platform.PurgedBatch;
-import org.justonce.platform.Rivals;
-import org.justonce.platform.TestDatabase;
+import org.justonce.dialect.PurgeRule;
+import org.justonce.dialect.PurgedBatch;
+import org.justonce.fixture.OnEachDatabase;
+import org.justonce.fixture.Rivals;
+import org.justonce.fixture.TestDatabase;
+import org.justonce.messaging.inbox.UnusableMessageException;
+import org.justonce.messaging.maintenance.MessagePurge;
+import org.justonce.sql.Database;
+import org.justonce.sql.Purge;
 
 /** What the inbox promises, on any database. The effect is a product of the message's name. */
 @OnEachDatabase

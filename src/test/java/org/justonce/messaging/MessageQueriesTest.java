@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.justonce.platform.OnEachDatabase;
-import org.justonce.platform.TestDatabase;
+import org.justonce.fixture.OnEachDatabase;
+import org.justonce.fixture.TestDatabase;
 
 /** What operators find of messages, on any database. */
 @OnEachDatabase

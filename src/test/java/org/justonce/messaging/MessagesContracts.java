@@ -1,6 +1,9 @@
 package org.justonce.messaging;
 
 import org.junit.jupiter.api.Nested;
+import org.justonce.messaging.maintenance.MessageCountsTest;
+import org.justonce.messaging.outbox.EventOwnerTest;
+import org.justonce.messaging.outbox.SkipLockedOutboxClaimsContract;
 
 /** Runs the inbox and outbox tests on a database that the library supports but the WAR does not. */
 @SuppressWarnings("ClassCanBeStatic") // JUnit runs inner classes only

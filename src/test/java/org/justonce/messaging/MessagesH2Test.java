@@ -1,6 +1,6 @@
 package org.justonce.messaging;
 
-import org.justonce.platform.OnH2;
+import org.justonce.fixture.OnH2;
 
 /** Runs the inbox and outbox store tests on H2. */
 @OnH2

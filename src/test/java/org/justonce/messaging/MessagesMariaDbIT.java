@@ -1,6 +1,6 @@
 package org.justonce.messaging;
 
-import org.justonce.platform.OnMariaDb;
+import org.justonce.fixture.OnMariaDb;
 
 /** Runs the inbox and outbox store tests on MariaDB. */
 @OnMariaDb

@@ -1,6 +1,6 @@
 package org.justonce.messaging;
 
-import org.justonce.platform.OnMySql;
+import org.justonce.fixture.OnMySql;
 
 /** Runs the inbox and outbox store tests on MySQL. */
 @OnMySql

@@ -11,16 +11,19 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.justonce.fixture.OnEachDatabase;
+import org.justonce.fixture.Rivals;
+import org.justonce.fixture.TestDatabase;
 import org.justonce.messaging.EventParking.Parking;
 import org.justonce.messaging.EventParking.Retry;
 import org.justonce.messaging.EventParking.Retry.Outcome;
-import org.justonce.messaging.OutboxClaims.Claimed;
 import org.justonce.messaging.OutboxEvents.Order;
 import org.justonce.messaging.StoredEvent.State;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.OnEachDatabase;
-import org.justonce.platform.Rivals;
-import org.justonce.platform.TestDatabase;
+import org.justonce.messaging.outbox.OutboxClaims;
+import org.justonce.messaging.outbox.OutboxClaims.Claimed;
+import org.justonce.messaging.outbox.OutboxRows;
+import org.justonce.messaging.outbox.WaitingEvent;
+import org.justonce.sql.Identifiers;
 
 /** What operators and relays are promised of one another, on any database. */
 @OnEachDatabase
@@ -367,7 +370,7 @@ class OutboxEventsTest {
           OutboxEvents events = new OutboxEvents(em);
           StoredEvent.Payload payload = events.payload("e3").orElseThrow();
           assertThat(payload.bytes()).isEqualTo("payload of e3".length());
-          assertThat(payload.sha256()).isEqualTo(org.justonce.platform.Sha256.hex("payload of e3"));
+          assertThat(payload.sha256()).isEqualTo(org.justonce.text.Sha256.hex("payload of e3"));
           assertThat(events.waitsFor(events.find("e3").orElseThrow())).contains("e1");
           assertThat(events.waitsFor(events.find("e1").orElseThrow())).isEmpty();
           assertThat(events.payload("e9")).isEmpty();

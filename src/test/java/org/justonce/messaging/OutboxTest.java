@@ -2,7 +2,7 @@ package org.justonce.messaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
@@ -14,10 +14,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.justonce.platform.OnEachDatabase;
-import org.justonce.platform.SqlQuery;
-import org.justonce.platform.TestDatabase;
-import org.justonce.platform.Transactions;
+import org.justonce.dialect.SqlQuery;
+import org.justonce.fixture.OnEachDatabase;
+import org.justonce.fixture.TestDatabase;
+import org.justonce.fixture.Transactions;
+import org.justonce.messaging.outbox.WaitingEvent;
 
 /**
  * Tests that an event's text is stored and sent unchanged, or else rejected when it is appended.

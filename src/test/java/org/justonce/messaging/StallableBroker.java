@@ -24,14 +24,14 @@ import org.apache.activemq.artemis.core.server.impl.ActiveMQServerImpl;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 
 /** An embedded Artemis broker with one topic, whose disk writes a test can stall. */
-final class StallableBroker {
+public final class StallableBroker {
 
-  static final String TOPIC = "events";
-  static final String DUPLICATE_ID = "_AMQ_DUPL_ID";
+  public static final String TOPIC = "events";
+  public static final String DUPLICATE_ID = "_AMQ_DUPL_ID";
 
   private static final AtomicInteger NEXT_ID = new AtomicInteger(20_000);
 
-  final ActiveMQServer server;
+  public final ActiveMQServer server;
   private final StalledJournal stall = new StalledJournal();
   private final String url = "vm://" + NEXT_ID.incrementAndGet();
   private final List<ActiveMQConnectionFactory> factories = new ArrayList<>();
@@ -39,7 +39,7 @@ final class StallableBroker {
   private final Path folder;
 
   /** Starts the broker on the data in the folder. */
-  StallableBroker(Path folder) throws Exception {
+  public StallableBroker(Path folder) throws Exception {
     this.folder = folder;
     ConfigurationImpl configuration = new ConfigurationImpl();
     configuration.setBrokerInstance(folder.toFile());
@@ -56,11 +56,11 @@ final class StallableBroker {
     server.start();
   }
 
-  ConnectionFactory longTimeoutFactory() {
+  public ConnectionFactory longTimeoutFactory() {
     return factory(30_000);
   }
 
-  ConnectionFactory shortTimeoutFactory() {
+  public ConnectionFactory shortTimeoutFactory() {
     return factory(1000);
   }
 
@@ -72,14 +72,14 @@ final class StallableBroker {
   }
 
   /** Creates a durable subscription. A null selector matches all messages. */
-  void subscribe(String selector) {
+  public void subscribe(String selector) {
     try (JMSContext jms = longTimeoutFactory().createContext()) {
       jms.createSharedDurableConsumer(jms.createTopic(TOPIC), "shop", selector).close();
     }
   }
 
   /** Sends an end marker, and returns the bodies that the unfiltered subscription has before it. */
-  List<String> receiveAll() {
+  public List<String> receiveAll() {
     try (JMSContext jms = longTimeoutFactory().createContext()) {
       jms.createProducer().send(jms.createTopic(TOPIC), "end");
       JMSConsumer consumer = jms.createSharedDurableConsumer(jms.createTopic(TOPIC), "shop");
@@ -90,23 +90,23 @@ final class StallableBroker {
   }
 
   /** Makes the topic page its messages to disk, as when a subscriber is far behind. */
-  PagingStore startPaging() throws Exception {
+  public PagingStore startPaging() throws Exception {
     PagingStore store = server.getPagingManager().getPageStore(SimpleString.of(TOPIC));
     store.getCursorProvider().disableCleanup();
     store.startPaging();
     return store;
   }
 
-  void stallJournal() {
+  public void stallJournal() {
     stall.begin(server);
   }
 
-  void resumeJournal() {
+  public void resumeJournal() {
     stall.end();
   }
 
   /** Simulates a crash: starts a new broker on a copy of the files taken before the shutdown. */
-  StallableBroker crashAndRestart() throws Exception {
+  public StallableBroker crashAndRestart() throws Exception {
     // The copy is retried, because the broker may be renaming a spare journal file.
     Path copy =
         await().atMost(Duration.ofMinutes(1)).ignoreExceptions().until(this::copy, Files::exists);
@@ -124,7 +124,7 @@ final class StallableBroker {
     return copy;
   }
 
-  void stop() throws Exception {
+  public void stop() throws Exception {
     stall.end();
     factories.forEach(ActiveMQConnectionFactory::close);
     server.stop();

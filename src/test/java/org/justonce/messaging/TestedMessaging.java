@@ -1,6 +1,8 @@
 package org.justonce.messaging;
 
-import org.justonce.platform.Transactions;
+import org.justonce.fixture.Transactions;
+import org.justonce.messaging.outbox.EventOwner;
+import org.justonce.messaging.outbox.RelayWakeUp;
 
 /** Creates an outbox and an inbox for database tests that run without a server. */
 public final class TestedMessaging {

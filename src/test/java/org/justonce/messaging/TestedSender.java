@@ -1,7 +1,7 @@
 package org.justonce.messaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -9,6 +9,9 @@ import java.util.List;
 import java.util.function.Function;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 import org.justonce.it.rig.ServerSetup;
+import org.justonce.messaging.jms.OutgoingMessage;
+import org.justonce.messaging.jms.TransactedSender;
+import org.justonce.messaging.outbox.WaitingEvent;
 
 /** Makes events as the outbox does, and sends messages as the relays do. */
 public final class TestedSender {

@@ -29,7 +29,7 @@ import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 /** A real broker in this JVM with one topic and a subscriber, which can be told what to refuse. */
 public final class VmBroker implements AutoCloseable {
 
-  static final String TOPIC = "events";
+  public static final String TOPIC = "events";
 
   private static final AtomicInteger NUMBERS = new AtomicInteger(100);
 
@@ -47,7 +47,7 @@ public final class VmBroker implements AutoCloseable {
     start();
   }
 
-  void start() {
+  public void start() {
     try {
       server = new EmbeddedActiveMQ();
       server.setConfiguration(
@@ -114,7 +114,7 @@ public final class VmBroker implements AutoCloseable {
     }
   }
 
-  void stop() {
+  public void stop() {
     try {
       subscriber.close();
       server.stop();
@@ -124,16 +124,16 @@ public final class VmBroker implements AutoCloseable {
   }
 
   /** Until the result is completed. */
-  CompletableFuture<Void> holdSenders() {
+  public CompletableFuture<Void> holdSenders() {
     room = new CompletableFuture<>();
     return room;
   }
 
-  void refuse(String id) {
+  public void refuse(String id) {
     refused.add(id);
   }
 
-  void refuseNothing() {
+  public void refuseNothing() {
     refused.clear();
   }
 
@@ -142,13 +142,13 @@ public final class VmBroker implements AutoCloseable {
   }
 
   /** The events that have arrived, once there are at least so many. */
-  List<String> received(int atLeast) {
+  public List<String> received(int atLeast) {
     await().until(() -> received.size() >= atLeast);
     return new ArrayList<>(received);
   }
 
   /** The traces of what has arrived, each in the order of the events. */
-  List<String> traces() {
+  public List<String> traces() {
     return new ArrayList<>(traces);
   }
 

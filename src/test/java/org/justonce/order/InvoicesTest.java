@@ -17,22 +17,22 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.justonce.application.TenantScope;
-import org.justonce.application.json.RequestDocument;
+import org.justonce.business.TenantScope;
 import org.justonce.catalogue.Product;
 import org.justonce.catalogue.PutProduct;
+import org.justonce.fixture.OnEachDatabase;
+import org.justonce.fixture.OnEachDatabase.BeforeDatabase;
+import org.justonce.fixture.Rivals;
+import org.justonce.fixture.TestDatabase;
+import org.justonce.node.json.RequestDocument;
 import org.justonce.order.command.PlaceOrder;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.PaymentFact;
 import org.justonce.platform.FieldError;
-import org.justonce.platform.OnEachDatabase;
-import org.justonce.platform.OnEachDatabase.BeforeDatabase;
 import org.justonce.platform.ProblemException;
-import org.justonce.platform.Rivals;
-import org.justonce.platform.StoredInstant;
-import org.justonce.platform.TestDatabase;
 import org.justonce.refund.RefundOrder;
 import org.justonce.refund.RefundResult;
+import org.justonce.sql.StoredInstant;
 
 /** Tests invoices, which reserve no stock: their lines have no product, or an untracked one. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -16,11 +16,14 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.TestInstance;
-import org.justonce.application.TenantScope;
+import org.justonce.business.TenantScope;
 import org.justonce.correction.Correction;
 import org.justonce.correction.CorrectionResult;
 import org.justonce.correction.PaymentShare;
 import org.justonce.correction.ResolutionResult;
+import org.justonce.fixture.Migrated;
+import org.justonce.fixture.OnEachDatabase;
+import org.justonce.fixture.VirtualClock;
 import org.justonce.order.plan.Plan;
 import org.justonce.payment.AmountRule;
 import org.justonce.payment.Arrival;
@@ -29,15 +32,12 @@ import org.justonce.payment.PaymentFact;
 import org.justonce.payment.receipt.Receipt;
 import org.justonce.payment.reversal.PaymentReversalFact;
 import org.justonce.payment.reversal.PaymentReversalFact.Change;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.Migrated;
-import org.justonce.platform.OnEachDatabase;
-import org.justonce.platform.VirtualClock;
 import org.justonce.provider.generic.GenericAccount;
 import org.justonce.provider.reconcile.TestedShop;
 import org.justonce.refund.RefundRecord;
 import org.justonce.refund.RefundResult;
 import org.justonce.refund.booking.PaymentReversalResult;
+import org.justonce.sql.Identifiers;
 
 /** The base of tests about invoices and a bank that sends webhooks. Amounts are in euro cents. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

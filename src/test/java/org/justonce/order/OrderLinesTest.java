@@ -11,18 +11,18 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.justonce.application.TenantScope;
-import org.justonce.application.json.RequestDocument;
+import org.justonce.business.TenantScope;
+import org.justonce.fixture.OnEachDatabase;
+import org.justonce.fixture.OnEachDatabase.BeforeDatabase;
+import org.justonce.fixture.Rivals;
+import org.justonce.fixture.TestDatabase;
+import org.justonce.node.json.RequestDocument;
 import org.justonce.order.command.PlaceOrder;
 import org.justonce.order.query.OrderFilters;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.PaymentFact;
-import org.justonce.platform.Database;
-import org.justonce.platform.OnEachDatabase;
-import org.justonce.platform.OnEachDatabase.BeforeDatabase;
-import org.justonce.platform.Rivals;
-import org.justonce.platform.TestDatabase;
 import org.justonce.refund.RefundOrder;
+import org.justonce.sql.Database;
 
 /** Tests what an order's lines say was bought and returned, and which lines cannot be served. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -7,18 +7,18 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.justonce.application.TenantScope;
+import org.justonce.business.TenantScope;
+import org.justonce.dialect.SqlChange;
+import org.justonce.fixture.OnEachDatabase;
+import org.justonce.fixture.TestDatabase;
 import org.justonce.order.command.Adjustment;
 import org.justonce.order.command.OrderDetails;
 import org.justonce.order.command.PlaceOrder;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.PaymentFact;
-import org.justonce.platform.Database;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.OnEachDatabase;
-import org.justonce.platform.SqlChange;
-import org.justonce.platform.StoredInstant;
-import org.justonce.platform.TestDatabase;
+import org.justonce.sql.Database;
+import org.justonce.sql.Identifiers;
+import org.justonce.sql.StoredInstant;
 
 /** Tests that the hand-written JDBC code writes and reads an order as its JPA mapping does. */
 @OnEachDatabase

@@ -14,9 +14,10 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.justonce.application.TenantScope;
-import org.justonce.application.paging.ListCursor;
+import org.justonce.business.TenantScope;
 import org.justonce.catalogue.Product;
+import org.justonce.fixture.TestDatabase;
+import org.justonce.node.paging.ListCursor;
 import org.justonce.order.command.OrderDetails;
 import org.justonce.order.query.OrderFilter;
 import org.justonce.order.query.OrderFilters;
@@ -29,9 +30,8 @@ import org.justonce.payment.PaymentFact;
 import org.justonce.payment.PaymentProblem;
 import org.justonce.payment.PaymentStore;
 import org.justonce.payment.ProviderTenants;
-import org.justonce.platform.Database;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.TestDatabase;
+import org.justonce.sql.Database;
+import org.justonce.sql.Identifiers;
 
 /** What the list of orders promises, on any database. */
 abstract class OrderPageContract {

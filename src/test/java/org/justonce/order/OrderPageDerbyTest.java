@@ -1,6 +1,6 @@
 package org.justonce.order;
 
-import org.justonce.platform.OnDerby;
+import org.justonce.fixture.OnDerby;
 
 @OnDerby
 class OrderPageDerbyTest extends OrderPageContract {}

@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.justonce.application.TenantScope;
-import org.justonce.application.paging.ListCursor;
+import org.justonce.business.TenantScope;
+import org.justonce.fixture.OnPostgres;
+import org.justonce.node.paging.ListCursor;
 import org.justonce.order.query.OrderFilter;
 import org.justonce.order.query.OrderFilters;
 import org.justonce.order.query.OrderList;
-import org.justonce.platform.Database;
-import org.justonce.platform.OnPostgres;
+import org.justonce.sql.Database;
 
 @OnPostgres
 class OrderPagePostgresTest extends OrderPageContract {

@@ -15,16 +15,16 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.justonce.application.TenantScope;
+import org.justonce.business.TenantScope;
 import org.justonce.correction.ResolutionResult;
+import org.justonce.fixture.OnEachDatabase;
+import org.justonce.fixture.OnEachDatabase.BeforeDatabase;
+import org.justonce.fixture.Rivals;
+import org.justonce.fixture.TestDatabase;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Decision;
 import org.justonce.payment.Door;
 import org.justonce.payment.PaymentFact;
-import org.justonce.platform.OnEachDatabase;
-import org.justonce.platform.OnEachDatabase.BeforeDatabase;
-import org.justonce.platform.Rivals;
-import org.justonce.platform.TestDatabase;
 
 /** Tests the life cycle of orders. An unapplied payment is recorded, but pays no order. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

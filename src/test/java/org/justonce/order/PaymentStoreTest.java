@@ -16,6 +16,9 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.justonce.catalogue.Product;
+import org.justonce.fixture.OnEachDatabase;
+import org.justonce.fixture.Rivals;
+import org.justonce.fixture.TestDatabase;
 import org.justonce.order.command.OrderDetails;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Door;
@@ -23,11 +26,8 @@ import org.justonce.payment.Payment;
 import org.justonce.payment.PaymentFact;
 import org.justonce.payment.PaymentStore;
 import org.justonce.payment.ProviderTenants;
-import org.justonce.platform.Database;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.OnEachDatabase;
-import org.justonce.platform.Rivals;
-import org.justonce.platform.TestDatabase;
+import org.justonce.sql.Database;
+import org.justonce.sql.Identifiers;
 
 /** What the payment rows promise, on any database. */
 @OnEachDatabase

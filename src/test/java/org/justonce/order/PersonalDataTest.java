@@ -1,7 +1,7 @@
 package org.justonce.order;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonObject;
 import java.sql.Timestamp;
@@ -16,8 +16,12 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.justonce.application.TenantScope;
-import org.justonce.application.paging.SortedQuery;
+import org.justonce.business.TenantScope;
+import org.justonce.fixture.OnEachDatabase;
+import org.justonce.fixture.OnEachDatabase.BeforeDatabase;
+import org.justonce.fixture.Rivals;
+import org.justonce.fixture.TestDatabase;
+import org.justonce.node.paging.SortedQuery;
 import org.justonce.order.command.OrderDetails;
 import org.justonce.order.command.PlaceOrder;
 import org.justonce.order.job.MetadataIndexing;
@@ -27,13 +31,9 @@ import org.justonce.payment.Arrival;
 import org.justonce.payment.Decision;
 import org.justonce.payment.Door;
 import org.justonce.payment.PaymentFact;
-import org.justonce.platform.Database;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.OnEachDatabase;
-import org.justonce.platform.OnEachDatabase.BeforeDatabase;
-import org.justonce.platform.Rivals;
-import org.justonce.platform.StoredInstant;
-import org.justonce.platform.TestDatabase;
+import org.justonce.sql.Database;
+import org.justonce.sql.Identifiers;
+import org.justonce.sql.StoredInstant;
 
 /** Tests the search by metadata, and the erasure of personal data from orders and events. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -13,18 +13,18 @@ import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.justonce.application.TenantScope;
+import org.justonce.business.TenantScope;
 import org.justonce.catalogue.Product;
 import org.justonce.catalogue.StockLevel;
+import org.justonce.fixture.OnEachDatabase;
+import org.justonce.fixture.Rivals;
+import org.justonce.fixture.TestDatabase;
 import org.justonce.order.command.OrderDetails;
 import org.justonce.order.stock.StockLevelQueries;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.PaymentFact;
-import org.justonce.platform.Database;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.OnEachDatabase;
-import org.justonce.platform.Rivals;
-import org.justonce.platform.TestDatabase;
+import org.justonce.sql.Database;
+import org.justonce.sql.Identifiers;
 
 /** Tests stock levels, and the count of the opening stock from which units sold are derived. */
 @OnEachDatabase

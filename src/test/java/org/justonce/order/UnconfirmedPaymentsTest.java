@@ -6,7 +6,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.justonce.application.TenantScope;
+import org.justonce.business.TenantScope;
 import org.justonce.correction.Correction;
 import org.justonce.payment.AmountRule;
 import org.justonce.payment.Arrival;
@@ -15,11 +15,11 @@ import org.justonce.payment.PaymentFact;
 import org.justonce.payment.reversal.PaymentReversalFact;
 import org.justonce.payment.reversal.PaymentReversalFact.Change;
 import org.justonce.payment.reversal.RefundStatus;
-import org.justonce.platform.Identifiers;
 import org.justonce.provider.generic.GenericAccount;
 import org.justonce.refund.RefundOrder;
 import org.justonce.refund.RefundResult;
 import org.justonce.refund.booking.RefundOutcomeService;
+import org.justonce.sql.Identifiers;
 
 /** Tests money that both a shop and its provider report. */
 class UnconfirmedPaymentsTest extends MoneyFixture {

@@ -15,12 +15,12 @@ import org.justonce.correction.ResolutionResult;
 import org.justonce.payment.AmountRule;
 import org.justonce.payment.Decision;
 import org.justonce.payment.ResolutionAction;
-import org.justonce.platform.Identifiers;
 import org.justonce.refund.RefundKey;
 import org.justonce.refund.RefundRecord;
 import org.justonce.refund.RefundResult;
 import org.justonce.refund.booking.RecordedRefunds;
 import org.justonce.refund.request.UnappliedRefundService;
+import org.justonce.sql.Identifiers;
 
 /** Plans and executes operators' commands in one transaction, without the approval gate. */
 @ApplicationScoped

@@ -7,8 +7,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.justonce.application.json.RequestDocument;
-import org.justonce.platform.StrictJson;
+import org.justonce.node.json.RequestDocument;
+import org.justonce.text.StrictJson;
 
 class PaymentFactTest {
 

@@ -18,17 +18,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.justonce.application.TenantScope;
+import org.justonce.business.TenantScope;
 import org.justonce.catalogue.MoveStock;
 import org.justonce.catalogue.ProductQueries;
 import org.justonce.catalogue.PutProduct;
 import org.justonce.catalogue.TestedCatalogue;
+import org.justonce.fixture.OnEachDatabase;
+import org.justonce.fixture.OnEachDatabase.BeforeDatabase;
+import org.justonce.fixture.TestDatabase;
+import org.justonce.fixture.Transactions;
 import org.justonce.order.TestedOrders;
 import org.justonce.payment.Arrival;
-import org.justonce.platform.OnEachDatabase;
-import org.justonce.platform.OnEachDatabase.BeforeDatabase;
-import org.justonce.platform.TestDatabase;
-import org.justonce.platform.Transactions;
 import org.justonce.spreadsheet.Xlsx;
 
 /**

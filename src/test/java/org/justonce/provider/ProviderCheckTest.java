@@ -7,7 +7,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.justonce.application.LoopbackListeners;
+import org.justonce.node.LoopbackListeners;
 
 /** Tests that the {@code check} command knows the adapters that CDI finds at the start. */
 class ProviderCheckTest {

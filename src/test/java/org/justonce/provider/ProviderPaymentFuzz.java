@@ -2,11 +2,11 @@ package org.justonce.provider;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import java.io.IOException;
-import org.justonce.platform.StoredText;
+import org.justonce.text.StoredText;
 
 /** What a provider answers to a payment request: any bytes, and an object with any two members. */
 class ProviderPaymentFuzz {

@@ -7,9 +7,9 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
+import org.justonce.fixture.Transactions;
 import org.justonce.outbound.OutboundRequest;
 import org.justonce.outbound.OutboundResponse;
-import org.justonce.platform.Transactions;
 import org.justonce.stripe.StripeApi;
 
 /** Passes requests to in-memory fake providers, and checks that no transaction is active. */

@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.justonce.fixture.Rivals;
+import org.justonce.fixture.TestDatabase;
 import org.justonce.order.PlaceResult;
 import org.justonce.order.TestedOrders;
 import org.justonce.order.query.OverdueOrder;
-import org.justonce.platform.Rivals;
-import org.justonce.platform.StoredInstant;
-import org.justonce.platform.TestDatabase;
+import org.justonce.sql.StoredInstant;
 
 /** Tests that nodes record a database restore as a "recovery", and stop expiring older orders. */
 abstract class RecoveryContract {

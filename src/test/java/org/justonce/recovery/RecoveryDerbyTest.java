@@ -10,7 +10,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.justonce.platform.OnDerby;
+import org.justonce.fixture.OnDerby;
 
 /** Tests the detection of a database restore on Derby. */
 @OnDerby

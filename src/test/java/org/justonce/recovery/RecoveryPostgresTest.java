@@ -6,7 +6,7 @@ import java.sql.Connection;
 import java.sql.Statement;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
-import org.justonce.platform.OnPostgres;
+import org.justonce.fixture.OnPostgres;
 
 /** Tests the detection of a database restore on PostgreSQL. */
 @OnPostgres

@@ -14,11 +14,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.correction.Correction;
 import org.justonce.correction.PaymentShare;
+import org.justonce.fixture.Rivals;
 import org.justonce.order.MoneyFixture;
 import org.justonce.payment.AmountRule;
 import org.justonce.payment.reversal.PaymentReversalFact.Change;
 import org.justonce.payment.reversal.RefundStatus;
-import org.justonce.platform.Rivals;
 import org.justonce.refund.booking.PaymentReversalResult;
 import org.justonce.refund.booking.RefundOutcomeService;
 

@@ -13,9 +13,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.justonce.fixture.Rivals;
 import org.justonce.order.MoneyFixture;
 import org.justonce.payment.reversal.PaymentReversalFact.Change;
-import org.justonce.platform.Rivals;
 
 /** Tests operators' records of refunds. The bank has the payment, and "house" sends money back. */
 class RecordedRefundsTest extends MoneyFixture {

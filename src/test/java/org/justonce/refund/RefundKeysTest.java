@@ -16,12 +16,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.admin.approval.DualControl;
 import org.justonce.admin.approval.ResultOrApproval;
 import org.justonce.admin.approval.TestedApprovalServices;
-import org.justonce.application.TenantScope;
+import org.justonce.business.TenantScope;
+import org.justonce.fixture.Rivals;
 import org.justonce.order.MoneyFixture;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Decision;
 import org.justonce.platform.ProblemException;
-import org.justonce.platform.Rivals;
 import org.justonce.security.ApiClient;
 import org.justonce.security.Roles;
 

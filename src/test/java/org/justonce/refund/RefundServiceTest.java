@@ -12,7 +12,11 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.justonce.application.TenantScope;
+import org.justonce.business.TenantScope;
+import org.justonce.fixture.OnEachDatabase;
+import org.justonce.fixture.OnEachDatabase.BeforeDatabase;
+import org.justonce.fixture.Rivals;
+import org.justonce.fixture.TestDatabase;
 import org.justonce.order.TestedOrders;
 import org.justonce.order.UngatedCommands;
 import org.justonce.order.command.PlaceOrder;
@@ -24,10 +28,6 @@ import org.justonce.payment.PaymentFact;
 import org.justonce.payment.reversal.PaymentReversalFact;
 import org.justonce.payment.reversal.PaymentReversalFact.Change;
 import org.justonce.payment.reversal.RefundStatus;
-import org.justonce.platform.OnEachDatabase;
-import org.justonce.platform.OnEachDatabase.BeforeDatabase;
-import org.justonce.platform.Rivals;
-import org.justonce.platform.TestDatabase;
 import org.justonce.refund.booking.PaymentReversalResult;
 
 /** Tests refunds and disputes of an order that was paid with 200 minor units. */

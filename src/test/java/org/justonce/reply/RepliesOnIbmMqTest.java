@@ -16,9 +16,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.justonce.messaging.IbmMq;
-import org.justonce.messaging.UnusableMessageException;
-import org.justonce.platform.CallContext;
+import org.justonce.log.CallContext;
+import org.justonce.messaging.inbox.IbmMq;
+import org.justonce.messaging.inbox.UnusableMessageException;
 
 /** Tests reply addresses and replies in the wire format of IBM MQ's client. */
 class RepliesOnIbmMqTest {

@@ -12,12 +12,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.justonce.dialect.SqlQuery;
+import org.justonce.fixture.OnEachDatabase;
+import org.justonce.fixture.TestDatabase;
+import org.justonce.fixture.Transactions;
 import org.justonce.messaging.Delivery;
 import org.justonce.messaging.TestedMessaging;
-import org.justonce.platform.OnEachDatabase;
-import org.justonce.platform.SqlQuery;
-import org.justonce.platform.TestDatabase;
-import org.justonce.platform.Transactions;
 
 /** Tests how JMS replies are stored until a node claims them for sending. */
 @OnEachDatabase

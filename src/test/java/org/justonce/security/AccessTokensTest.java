@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.justonce.application.TenantScope;
+import org.justonce.business.TenantScope;
 
 /** Tests the validation of access tokens, including forged ones. ~ is the stub issuer's URL. */
 class AccessTokensTest {

@@ -16,14 +16,14 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.justonce.application.TenantScope;
-import org.justonce.platform.OnEachDatabase;
+import org.justonce.business.TenantScope;
+import org.justonce.fixture.OnEachDatabase;
+import org.justonce.fixture.Rivals;
+import org.justonce.fixture.TestDatabase;
 import org.justonce.platform.Problem;
-import org.justonce.platform.Rivals;
-import org.justonce.platform.Sha256;
-import org.justonce.platform.StoredInstant;
-import org.justonce.platform.TestDatabase;
 import org.justonce.setting.CheckReport;
+import org.justonce.sql.StoredInstant;
+import org.justonce.text.Sha256;
 
 /** What the API keys promise, on any database. */
 @OnEachDatabase

@@ -6,7 +6,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.justonce.platform.Lifetime;
+import org.justonce.fixture.Lifetime;
 
 class FailedLoginsTest {
 

@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.justonce.platform.Rivals;
+import org.justonce.fixture.Rivals;
 
 /** Callers of one key, whose look at the database takes its time. */
 class KnownKeysTest {

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.justonce.admin.approval.Approval;
-import org.justonce.platform.Sha256;
+import org.justonce.text.Sha256;
 
 /** Tests which accounts and API keys count as one person, so that self-approval is prevented. */
 class PersonTest {

@@ -5,7 +5,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
-import org.justonce.platform.Proxies;
+import org.justonce.fixture.Proxies;
 
 /** Runs test code with a given {@link CurrentCaller}. */
 public final class TestedCaller {

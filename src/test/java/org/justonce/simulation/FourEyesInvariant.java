@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.justonce.admin.approval.Approval;
-import org.justonce.platform.StoredInstant;
 import org.justonce.security.ApiClient;
 import org.justonce.simulation.KnownFacts.SoloDecision;
+import org.justonce.sql.StoredInstant;
 
 /**
  * Checks the four-eyes rule: above the threshold, no sequence of one person's actions moves money

@@ -10,16 +10,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import org.justonce.application.TenantScope;
+import org.justonce.business.TenantScope;
 import org.justonce.order.TestedOrders;
 import org.justonce.order.command.ExtendOrder;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.PaymentFact;
 import org.justonce.platform.ProblemException;
-import org.justonce.platform.StoredInstant;
 import org.justonce.provider.generic.GenericAccount;
 import org.justonce.refund.RefundResult;
 import org.justonce.simulation.KnownFacts.PaymentLink;
+import org.justonce.sql.StoredInstant;
 import org.justonce.stripe.StripeApi.Response;
 
 /** The simulated actions of the shop and its customers. */

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.justonce.admin.approval.TestedApprovalServices;
-import org.justonce.platform.SeededEnvironment;
+import org.justonce.fixture.SeededEnvironment;
 import org.justonce.provider.generic.GenericAccount;
 import org.justonce.provider.reconcile.TestedShop;
 

@@ -17,11 +17,11 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.justonce.platform.Migrated;
-import org.justonce.platform.OnPostgres;
-import org.justonce.platform.SeededClassLoader;
-import org.justonce.platform.SeededEnvironment;
-import org.justonce.platform.VirtualClock;
+import org.justonce.fixture.Migrated;
+import org.justonce.fixture.OnPostgres;
+import org.justonce.fixture.SeededClassLoader;
+import org.justonce.fixture.SeededEnvironment;
+import org.justonce.fixture.VirtualClock;
 import org.justonce.provider.reconcile.TestedShop;
 
 /**

@@ -7,7 +7,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.justonce.it.rig.Rows;
+import org.justonce.fixture.Rows;
 import org.justonce.it.rig.Site;
 
 /**

@@ -3,7 +3,7 @@ package org.justonce.speed;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import org.justonce.it.rig.Rows;
+import org.justonce.fixture.Rows;
 
 /** A snapshot of the CPU time that each process of a local PostgreSQL has used. */
 record DatabaseCpuTime(Map<Long, Duration> byProcess) {

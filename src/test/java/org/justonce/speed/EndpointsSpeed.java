@@ -12,9 +12,9 @@ import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.justonce.it.rig.Ports;
+import org.justonce.fixture.Ports;
+import org.justonce.fixture.Rows;
 import org.justonce.it.rig.Receiver;
-import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.Site;
 
 /**

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
-import org.justonce.it.rig.Rows;
+import org.justonce.fixture.Rows;
 import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.Site;
 

@@ -16,10 +16,10 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.justonce.fixture.Rivals;
 import org.justonce.it.rig.ApiKeys;
 import org.justonce.it.rig.RedisProcess;
 import org.justonce.it.rig.Site;
-import org.justonce.platform.Rivals;
 
 /** Benchmarks the idempotency gateway, on Redis and PostgreSQL, against direct upstream calls. */
 @Tag("speed")

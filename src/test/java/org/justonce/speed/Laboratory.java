@@ -10,17 +10,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import org.justonce.fixture.Rows;
 import org.justonce.it.rig.AppServer;
 import org.justonce.it.rig.BrokerProcess;
 import org.justonce.it.rig.Postgres;
 import org.justonce.it.rig.PostgresDatabase;
-import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
-import org.justonce.platform.Sha256;
 import org.justonce.speed.archive.InboxForSome;
 import org.justonce.speed.plain.PlainApplication;
+import org.justonce.text.Sha256;
 
 /** A durable PostgreSQL, and servers of the shipped archive in JVMs of 512 MiB heap on it. */
 final class Laboratory implements AutoCloseable {

@@ -12,10 +12,10 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.justonce.fixture.UncheckedIo;
 import org.justonce.it.rig.PostgresDatabase;
 import org.justonce.it.rig.SentStatement;
 import org.justonce.it.rig.StatementLog;
-import org.justonce.it.rig.UncheckedIo;
 
 /**
  * What the database alone makes of the statements of orders: pgbench sends what a server has sent,

@@ -9,8 +9,8 @@ import java.util.Locale;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.justonce.fixture.Rows;
 import org.justonce.it.rig.ApiKeys;
-import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.Site;
 
 /**

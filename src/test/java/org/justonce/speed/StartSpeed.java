@@ -11,11 +11,11 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.justonce.fixture.UncheckedIo;
 import org.justonce.it.rig.BuildOutput;
 import org.justonce.it.rig.PostgresDatabase;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
-import org.justonce.it.rig.UncheckedIo;
 import org.justonce.it.servers.PackagedServer;
 
 /** Measures how long the executable jar takes to start, and a new node to reach its full rate. */

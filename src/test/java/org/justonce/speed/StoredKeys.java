@@ -3,7 +3,7 @@ package org.justonce.speed;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import org.justonce.it.rig.JsonText;
+import org.justonce.fixture.JsonText;
 
 /**
  * Answered keys that the database makes itself, in place of as many requests: copies of the records

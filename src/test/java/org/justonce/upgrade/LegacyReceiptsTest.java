@@ -12,14 +12,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.justonce.application.TenantScope;
+import org.justonce.business.TenantScope;
+import org.justonce.fixture.Rivals;
 import org.justonce.order.MoneyFixture;
 import org.justonce.payment.AmountRule;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.PaymentFact;
 import org.justonce.payment.receipt.Receipt;
 import org.justonce.payment.reversal.PaymentReversalFact.Change;
-import org.justonce.platform.Rivals;
 
 /** Tests rows as release 1.1.0 writes them: linked by reference only, and without lost amounts. */
 class LegacyReceiptsTest extends MoneyFixture {

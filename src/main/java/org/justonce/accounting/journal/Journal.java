@@ -16,7 +16,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.justonce.application.BusinessTime;
+import org.justonce.business.BusinessTime;
+import org.justonce.dialect.SqlChange;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Door;
 import org.justonce.payment.Payment;
@@ -24,10 +25,9 @@ import org.justonce.payment.receipt.LockedReceipt;
 import org.justonce.payment.receipt.Receipt;
 import org.justonce.payment.receipt.ReceiptPart;
 import org.justonce.payment.receipt.Reversal;
-import org.justonce.platform.Database;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.SqlChange;
-import org.justonce.platform.StoredInstant;
+import org.justonce.sql.Database;
+import org.justonce.sql.Identifiers;
+import org.justonce.sql.StoredInstant;
 
 /**
  * Writes the journal. Each {@code record} method compares what the tables hold with what the

@@ -1,7 +1,7 @@
 package org.justonce.accounting.journal;
 
 import java.util.Optional;
-import org.justonce.platform.Identifiers;
+import org.justonce.sql.Identifiers;
 
 /**
  * The position after an entry. After a database restore, another entry can have this number. The id

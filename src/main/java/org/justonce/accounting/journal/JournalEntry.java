@@ -1,6 +1,6 @@
 package org.justonce.accounting.journal;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonObject;
 import java.sql.ResultSet;
@@ -8,9 +8,9 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Objects;
-import org.justonce.application.BusinessTime;
-import org.justonce.application.json.NullableText;
-import org.justonce.platform.StoredInstant;
+import org.justonce.business.BusinessTime;
+import org.justonce.node.json.NullableText;
+import org.justonce.sql.StoredInstant;
 
 /**
  * A posted entry of the journal. It has either an amount or a write-off, so that the amounts of any

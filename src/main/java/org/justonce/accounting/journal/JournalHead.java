@@ -3,8 +3,8 @@ package org.justonce.accounting.journal;
 import java.sql.Date;
 import java.time.Instant;
 import java.time.LocalDate;
-import org.justonce.platform.Database;
-import org.justonce.platform.StoredInstant;
+import org.justonce.sql.Database;
+import org.justonce.sql.StoredInstant;
 
 /**
  * How far the journal is posted.

@@ -6,10 +6,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Optional;
-import org.justonce.application.job.JobSchedule;
-import org.justonce.platform.Figures;
-import org.justonce.platform.NodeSingleton;
-import org.justonce.platform.StoredInstant;
+import org.justonce.container.NodeSingleton;
+import org.justonce.metrics.Figures;
+import org.justonce.node.job.JobSchedule;
+import org.justonce.sql.StoredInstant;
 
 /**
  * The periodic jobs that give new journal entries their number and day ("posting"), and that check

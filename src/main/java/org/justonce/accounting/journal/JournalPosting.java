@@ -1,6 +1,6 @@
 package org.justonce.accounting.journal;
 
-import static org.justonce.application.BusinessTime.dayOf;
+import static org.justonce.business.BusinessTime.dayOf;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -21,9 +21,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.justonce.application.BusinessTime;
-import org.justonce.platform.Database;
-import org.justonce.platform.StoredInstant;
+import org.justonce.business.BusinessTime;
+import org.justonce.sql.Database;
+import org.justonce.sql.StoredInstant;
 
 /**
  * Gives committed journal entries their number and day. Only one transaction posts at a time, so

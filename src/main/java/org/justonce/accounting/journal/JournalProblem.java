@@ -2,8 +2,8 @@ package org.justonce.accounting.journal;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
-import org.justonce.platform.ProblemCatalog;
 import org.justonce.platform.ProblemType;
+import org.justonce.problem.ProblemCatalog;
 
 /** Why the journal cannot be read. */
 public enum JournalProblem implements ProblemType {

@@ -18,15 +18,15 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.justonce.accounting.report.ReportPeriod;
-import org.justonce.application.BusinessTime;
-import org.justonce.application.TenantScope;
-import org.justonce.platform.Database;
-import org.justonce.platform.ListQuery;
-import org.justonce.platform.Log;
+import org.justonce.business.BusinessTime;
+import org.justonce.business.TenantScope;
+import org.justonce.dialect.SqlQuery;
+import org.justonce.log.Log;
 import org.justonce.platform.ProblemException;
-import org.justonce.platform.SqlQuery;
-import org.justonce.platform.StoredInstant;
 import org.justonce.recovery.Recovery;
+import org.justonce.sql.Database;
+import org.justonce.sql.ListQuery;
+import org.justonce.sql.StoredInstant;
 
 /** Reads the posted journal. Transaction: required. */
 @ApplicationScoped

@@ -5,8 +5,8 @@ import java.util.Locale;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.justonce.accounting.report.ReportPeriod;
-import org.justonce.application.TenantScope;
-import org.justonce.application.paging.QueryParameter;
+import org.justonce.business.TenantScope;
+import org.justonce.node.paging.QueryParameter;
 
 /**
  * Selects journal entries. A null field selects all.

@@ -4,7 +4,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
-import org.justonce.application.json.Nfc;
+import org.justonce.node.json.Nfc;
 
 /**
  * A place where the journal holds an amount: one payment, refund, dispute or write-off, as far as

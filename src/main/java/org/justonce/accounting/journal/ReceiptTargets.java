@@ -13,8 +13,8 @@ import org.justonce.payment.receipt.LockedReceipt;
 import org.justonce.payment.receipt.Receipt;
 import org.justonce.payment.receipt.ReceiptPart;
 import org.justonce.payment.receipt.Reversal;
-import org.justonce.platform.Database;
-import org.justonce.platform.Identifiers;
+import org.justonce.sql.Database;
+import org.justonce.sql.Identifiers;
 
 /**
  * Turns a receipt into the amounts that the journal must hold for it. Money of another application

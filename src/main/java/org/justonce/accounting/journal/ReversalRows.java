@@ -5,8 +5,8 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import org.justonce.payment.Arrival;
-import org.justonce.platform.Database;
-import org.justonce.platform.StoredInstant;
+import org.justonce.sql.Database;
+import org.justonce.sql.StoredInstant;
 
 /** Reads, for the journal, the refunds and disputes whose payment is unknown or dismissed. */
 record ReversalRows(Database database) {

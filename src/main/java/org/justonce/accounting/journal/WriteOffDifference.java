@@ -4,11 +4,11 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.Stream;
+import org.justonce.dialect.SqlQuery;
 import org.justonce.payment.hold.AuthorizationStatus;
 import org.justonce.payment.hold.AuthorizationView;
 import org.justonce.payment.receipt.OrderBalance;
-import org.justonce.platform.Database;
-import org.justonce.platform.SqlQuery;
+import org.justonce.sql.Database;
 
 /**
  * The part of an order's write-off that has no journal entry yet.

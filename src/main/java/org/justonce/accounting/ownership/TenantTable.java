@@ -8,10 +8,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.justonce.application.TenantScope;
+import org.justonce.business.TenantScope;
 import org.justonce.payment.receipt.ReferenceLinks;
-import org.justonce.platform.Database;
-import org.justonce.platform.ListQuery;
+import org.justonce.sql.Database;
+import org.justonce.sql.ListQuery;
 
 /**
  * The tables whose rows belong to a tenant, with the ownership rule as SQL.

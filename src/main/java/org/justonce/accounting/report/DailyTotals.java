@@ -1,6 +1,6 @@
 package org.justonce.accounting.report;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
@@ -11,7 +11,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.justonce.application.json.NullableText;
+import org.justonce.node.json.NullableText;
 
 /**
  * A row of the daily report: the sums of one day, provider and currency, or a total of rows.

@@ -1,9 +1,9 @@
 package org.justonce.accounting.report;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonObject;
-import org.justonce.application.json.NullableText;
+import org.justonce.node.json.NullableText;
 import org.justonce.payment.receipt.OrderBalance;
 
 /** Money that an operator should review, found by the money check. Each id may be null. */

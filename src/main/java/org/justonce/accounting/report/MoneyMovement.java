@@ -1,12 +1,12 @@
 package org.justonce.accounting.report;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import java.time.Instant;
-import org.justonce.application.json.NullableText;
-import org.justonce.application.paging.ListCursor;
+import org.justonce.node.json.NullableText;
+import org.justonce.node.paging.ListCursor;
 
 /**
  * A payment, refund or dispute in the daily report. The payment's reference, the amount and the

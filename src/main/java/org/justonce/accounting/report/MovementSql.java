@@ -2,7 +2,7 @@ package org.justonce.accounting.report;
 
 import java.util.stream.Collectors;
 import org.justonce.accounting.ownership.TenantTable;
-import org.justonce.application.TenantScope;
+import org.justonce.business.TenantScope;
 import org.justonce.payment.Decision;
 import org.justonce.payment.Payment;
 import org.justonce.payment.receipt.ReferenceLinks;

@@ -1,6 +1,6 @@
 package org.justonce.accounting.report;
 
-import static org.justonce.application.BusinessTime.startOfDay;
+import static org.justonce.business.BusinessTime.startOfDay;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -18,10 +18,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.justonce.application.TenantScope;
-import org.justonce.application.paging.ListCursor;
+import org.justonce.business.TenantScope;
+import org.justonce.node.paging.ListCursor;
 import org.justonce.payment.receipt.OrderBalance;
-import org.justonce.platform.Database;
+import org.justonce.sql.Database;
 
 /**
  * The daily reconciliation report: sums by provider and currency, to compare with the providers'

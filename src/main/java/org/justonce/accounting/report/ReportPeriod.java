@@ -3,11 +3,11 @@ package org.justonce.accounting.report;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.stream.Stream;
-import org.justonce.application.BusinessTime;
-import org.justonce.application.TenantScope;
-import org.justonce.application.paging.QueryParameter;
-import org.justonce.platform.CommonProblem;
+import org.justonce.business.BusinessTime;
+import org.justonce.business.TenantScope;
+import org.justonce.node.paging.QueryParameter;
 import org.justonce.platform.ProblemException;
+import org.justonce.problem.CommonProblem;
 
 /** The tenant and the days of a reconciliation report, in the business time zone, inclusive. */
 public record ReportPeriod(LocalDate from, LocalDate to, TenantScope tenant) {

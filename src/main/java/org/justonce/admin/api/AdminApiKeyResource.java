@@ -1,6 +1,6 @@
 package org.justonce.admin.api;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.RequestScoped;
@@ -24,16 +24,15 @@ import jakarta.ws.rs.core.Response;
 import org.justonce.admin.AuditedApiKeys;
 import org.justonce.admin.CreateApiKey;
 import org.justonce.admin.RotateApiKey;
-import org.justonce.application.TenantScope;
-import org.justonce.application.json.RequestDocument;
-import org.justonce.application.paging.ListCursor;
-import org.justonce.application.paging.PageRequest;
-import org.justonce.application.paging.QueryParameter;
+import org.justonce.business.TenantScope;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.idempotency.ShownOnce;
-import org.justonce.platform.CommonProblem;
+import org.justonce.node.json.RequestDocument;
+import org.justonce.node.paging.ListCursor;
+import org.justonce.node.paging.PageRequest;
+import org.justonce.node.paging.QueryParameter;
 import org.justonce.platform.ProblemException;
-import org.justonce.platform.StoredText;
+import org.justonce.problem.CommonProblem;
 import org.justonce.security.ApiKeyProblem;
 import org.justonce.security.ApiKeyService;
 import org.justonce.security.ApiKeyView;
@@ -41,6 +40,7 @@ import org.justonce.security.CurrentCaller;
 import org.justonce.security.IssuedKey;
 import org.justonce.security.KeyChange;
 import org.justonce.security.Roles;
+import org.justonce.text.StoredText;
 
 /** The API keys of all clients: list, read, make, replace, revoke. */
 @Path("/v1/admin/api-keys")

@@ -1,6 +1,6 @@
 package org.justonce.admin.api;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.RequestScoped;
@@ -17,15 +17,15 @@ import jakarta.ws.rs.core.Response;
 import org.justonce.admin.AuditedRedrives;
 import org.justonce.admin.ConsumedQueues;
 import org.justonce.admin.Reason;
-import org.justonce.application.paging.PageRequest;
-import org.justonce.application.paging.QueryParameter;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.messaging.ConsumedQueue;
 import org.justonce.messaging.DeadLetterId;
 import org.justonce.messaging.DeadLetters;
 import org.justonce.messaging.MessagingProblem;
 import org.justonce.messaging.Redrive;
-import org.justonce.platform.PageLimit;
+import org.justonce.node.paging.PageLimit;
+import org.justonce.node.paging.PageRequest;
+import org.justonce.node.paging.QueryParameter;
 import org.justonce.platform.Problem;
 import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;

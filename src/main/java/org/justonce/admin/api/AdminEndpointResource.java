@@ -15,13 +15,13 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.justonce.admin.AuditedEndpoints;
 import org.justonce.admin.Reason;
-import org.justonce.application.TenantScope;
-import org.justonce.application.json.RequestDocument;
-import org.justonce.application.paging.QueryParameter;
+import org.justonce.business.TenantScope;
 import org.justonce.endpoint.EndpointLists;
 import org.justonce.endpoint.EndpointQueries;
 import org.justonce.endpoint.PageQuery;
 import org.justonce.idempotency.Idempotent;
+import org.justonce.node.json.RequestDocument;
+import org.justonce.node.paging.QueryParameter;
 import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
 

@@ -12,8 +12,8 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.justonce.admin.FailFastService;
 import org.justonce.admin.SetFailFast;
-import org.justonce.application.json.RequestDocument;
 import org.justonce.idempotency.FailFastSwitch;
+import org.justonce.node.json.RequestDocument;
 import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
 

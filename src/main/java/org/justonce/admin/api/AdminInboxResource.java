@@ -1,6 +1,6 @@
 package org.justonce.admin.api;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.RequestScoped;
@@ -13,13 +13,13 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import org.justonce.application.paging.PageRequest;
-import org.justonce.application.paging.QueryParameter;
-import org.justonce.application.paging.TimeRange;
 import org.justonce.messaging.MessageCursor;
 import org.justonce.messaging.MessageFilter;
 import org.justonce.messaging.MessageQueries;
 import org.justonce.messaging.TakenMessage;
+import org.justonce.node.paging.PageRequest;
+import org.justonce.node.paging.QueryParameter;
+import org.justonce.node.paging.TimeRange;
 import org.justonce.security.Roles;
 
 /** The messages and callbacks that have taken effect, to be read only. */

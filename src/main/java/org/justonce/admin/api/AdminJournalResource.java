@@ -1,6 +1,6 @@
 package org.justonce.admin.api;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.RequestScoped;
@@ -24,12 +24,12 @@ import org.justonce.accounting.journal.JournalEntry;
 import org.justonce.accounting.journal.JournalQueries;
 import org.justonce.accounting.journal.JournalRange;
 import org.justonce.admin.JournalExport;
-import org.justonce.application.BusinessTime;
-import org.justonce.application.http.FileResponse;
-import org.justonce.application.http.PreferredLanguage;
-import org.justonce.application.json.NullableText;
-import org.justonce.application.paging.PageResponse;
-import org.justonce.platform.PageLimit;
+import org.justonce.business.BusinessTime;
+import org.justonce.node.http.FileResponse;
+import org.justonce.node.http.PreferredLanguage;
+import org.justonce.node.json.NullableText;
+import org.justonce.node.paging.PageLimit;
+import org.justonce.node.paging.PageResponse;
 import org.justonce.security.Roles;
 import org.justonce.spreadsheet.TableFormat;
 

@@ -1,6 +1,6 @@
 package org.justonce.admin.api;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.RequestScoped;
@@ -26,13 +26,13 @@ import org.justonce.accounting.report.ReconciliationCheck;
 import org.justonce.accounting.report.ReconciliationReport;
 import org.justonce.accounting.report.ReportPeriod;
 import org.justonce.admin.ReconciliationExport;
-import org.justonce.application.BusinessTime;
-import org.justonce.application.TenantScope;
-import org.justonce.application.http.FileResponse;
-import org.justonce.application.http.PreferredLanguage;
-import org.justonce.application.paging.ListCursor;
-import org.justonce.application.paging.PageRequest;
-import org.justonce.application.paging.QueryParameter;
+import org.justonce.business.BusinessTime;
+import org.justonce.business.TenantScope;
+import org.justonce.node.http.FileResponse;
+import org.justonce.node.http.PreferredLanguage;
+import org.justonce.node.paging.ListCursor;
+import org.justonce.node.paging.PageRequest;
+import org.justonce.node.paging.QueryParameter;
 import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
 import org.justonce.spreadsheet.TableFormat;

@@ -1,6 +1,6 @@
 package org.justonce.admin.api;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.RequestScoped;
@@ -25,13 +25,13 @@ import org.justonce.admin.MarkOrderPaid;
 import org.justonce.admin.Reason;
 import org.justonce.admin.approval.DualControl;
 import org.justonce.admin.approval.ResultOrApproval;
-import org.justonce.application.TenantScope;
-import org.justonce.application.json.RequestDocument;
-import org.justonce.application.paging.ListParameters;
-import org.justonce.application.paging.PageResponse;
-import org.justonce.application.paging.QueryParameter;
+import org.justonce.business.TenantScope;
 import org.justonce.correction.Correction;
 import org.justonce.idempotency.Idempotent;
+import org.justonce.node.json.RequestDocument;
+import org.justonce.node.paging.ListParameters;
+import org.justonce.node.paging.PageResponse;
+import org.justonce.node.paging.QueryParameter;
 import org.justonce.order.ChangeResult;
 import org.justonce.order.OrderStatus;
 import org.justonce.order.OrderView;
@@ -49,13 +49,13 @@ import org.justonce.order.query.OrderQueries;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Decision;
 import org.justonce.payment.Door;
-import org.justonce.platform.Identifiers;
 import org.justonce.provider.checkout.PaymentAttemptView;
 import org.justonce.provider.checkout.PaymentAttempts;
 import org.justonce.security.AuditAction;
 import org.justonce.security.AuditTrail;
 import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
+import org.justonce.sql.Identifiers;
 
 /** Lets operators search, inspect, mark as paid, capture and cancel orders across tenants. */
 @Path("/v1/admin/orders")

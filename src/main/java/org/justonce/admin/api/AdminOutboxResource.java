@@ -1,6 +1,6 @@
 package org.justonce.admin.api;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.RequestScoped;
@@ -18,10 +18,6 @@ import jakarta.ws.rs.core.Response;
 import java.util.Optional;
 import org.justonce.admin.AuditedOutbox;
 import org.justonce.admin.Reason;
-import org.justonce.application.json.NullableText;
-import org.justonce.application.json.RequestDocument;
-import org.justonce.application.paging.PageRequest;
-import org.justonce.application.paging.QueryParameter;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.messaging.EventFilter;
 import org.justonce.messaging.EventParking.Parking;
@@ -29,10 +25,14 @@ import org.justonce.messaging.EventParking.Retry;
 import org.justonce.messaging.MessagingProblem;
 import org.justonce.messaging.OutboxEvents;
 import org.justonce.messaging.StoredEvent;
-import org.justonce.platform.Identifiers;
+import org.justonce.node.json.NullableText;
+import org.justonce.node.json.RequestDocument;
+import org.justonce.node.paging.PageRequest;
+import org.justonce.node.paging.QueryParameter;
 import org.justonce.platform.Problem;
 import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
+import org.justonce.sql.Identifiers;
 
 /** The events of the outbox, of all tenants: search, read, retry, park. */
 @Path("/v1/admin/outbox-events")

@@ -1,6 +1,6 @@
 package org.justonce.admin.api;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.RequestScoped;
@@ -24,13 +24,14 @@ import org.justonce.admin.Reason;
 import org.justonce.admin.ResolvePayment;
 import org.justonce.admin.VisibleReceipts;
 import org.justonce.admin.approval.DualControl;
-import org.justonce.application.json.RequestDocument;
-import org.justonce.application.paging.ListCursor;
-import org.justonce.application.paging.PageRequest;
-import org.justonce.application.paging.QueryParameter;
 import org.justonce.correction.Correction;
 import org.justonce.correction.ResolutionResult;
+import org.justonce.http.KeyHeader;
 import org.justonce.idempotency.Idempotent;
+import org.justonce.node.json.RequestDocument;
+import org.justonce.node.paging.ListCursor;
+import org.justonce.node.paging.PageRequest;
+import org.justonce.node.paging.QueryParameter;
 import org.justonce.order.api.Refusals;
 import org.justonce.order.query.PaymentList;
 import org.justonce.order.query.PaymentQueries;
@@ -38,7 +39,6 @@ import org.justonce.payment.Decision;
 import org.justonce.payment.Payment;
 import org.justonce.payment.PaymentView;
 import org.justonce.platform.CallerTenant;
-import org.justonce.platform.KeyHeader;
 import org.justonce.platform.Problem;
 import org.justonce.refund.RefundKey;
 import org.justonce.refund.RefundView;

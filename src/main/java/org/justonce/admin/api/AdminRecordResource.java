@@ -1,6 +1,6 @@
 package org.justonce.admin.api;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.RequestScoped;
@@ -19,16 +19,16 @@ import java.util.Optional;
 import org.justonce.admin.AuditedRecords;
 import org.justonce.admin.Reason;
 import org.justonce.admin.ReleaseRecord;
-import org.justonce.application.json.RequestDocument;
-import org.justonce.application.paging.PageRequest;
-import org.justonce.idempotency.IdempotencyRecords;
-import org.justonce.idempotency.IdempotencyRecords.Expiry;
-import org.justonce.idempotency.IdempotencyRecords.Release;
 import org.justonce.idempotency.Idempotent;
-import org.justonce.idempotency.RecordCursor;
-import org.justonce.idempotency.RecordFilter;
-import org.justonce.idempotency.RecordId;
-import org.justonce.idempotency.StoredRecord;
+import org.justonce.idempotency.administration.IdempotencyRecords;
+import org.justonce.idempotency.administration.IdempotencyRecords.Expiry;
+import org.justonce.idempotency.administration.IdempotencyRecords.Release;
+import org.justonce.idempotency.administration.RecordCursor;
+import org.justonce.idempotency.administration.RecordFilter;
+import org.justonce.idempotency.administration.StoredRecord;
+import org.justonce.idempotency.key.RecordId;
+import org.justonce.node.json.RequestDocument;
+import org.justonce.node.paging.PageRequest;
 import org.justonce.platform.Problem;
 import org.justonce.security.CurrentCaller;
 import org.justonce.security.KeyScopes;

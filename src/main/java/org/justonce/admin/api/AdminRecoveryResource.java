@@ -1,6 +1,6 @@
 package org.justonce.admin.api;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.RequestScoped;
@@ -19,10 +19,10 @@ import org.justonce.accounting.journal.JournalQueries;
 import org.justonce.accounting.report.ReportPeriod;
 import org.justonce.admin.AuditedRecoveries;
 import org.justonce.admin.Reason;
-import org.justonce.application.json.RequestDocument;
 import org.justonce.idempotency.Idempotent;
-import org.justonce.platform.CommonProblem;
+import org.justonce.node.json.RequestDocument;
 import org.justonce.platform.Problem;
+import org.justonce.problem.CommonProblem;
 import org.justonce.recovery.Recoveries;
 import org.justonce.recovery.Recovery;
 import org.justonce.security.CurrentCaller;

@@ -13,10 +13,10 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.justonce.admin.AuditedEndpoints;
 import org.justonce.admin.ResendEvents;
-import org.justonce.application.json.RequestDocument;
 import org.justonce.endpoint.EndpointLists;
 import org.justonce.endpoint.PageQuery;
 import org.justonce.idempotency.Idempotent;
+import org.justonce.node.json.RequestDocument;
 import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
 

@@ -1,6 +1,6 @@
 package org.justonce.admin.api;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.RequestScoped;
@@ -11,9 +11,9 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import org.justonce.application.NodeName;
-import org.justonce.idempotency.IdempotencyRecords;
-import org.justonce.idempotency.RunningKey;
+import org.justonce.idempotency.administration.IdempotencyRecords;
+import org.justonce.idempotency.store.RunningKey;
+import org.justonce.node.NodeName;
 import org.justonce.security.Roles;
 
 /**

@@ -1,13 +1,13 @@
 package org.justonce.admin.api;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.ws.rs.core.Response;
 import org.justonce.admin.Reason;
 import org.justonce.admin.approval.DualControl;
-import org.justonce.application.json.RequestDocument;
 import org.justonce.correction.Correction;
 import org.justonce.correction.CorrectionResult;
+import org.justonce.node.json.RequestDocument;
 import org.justonce.order.api.Refusals;
 import org.justonce.payment.Decision;
 import org.justonce.security.CurrentCaller;

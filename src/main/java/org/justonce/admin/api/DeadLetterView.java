@@ -1,12 +1,12 @@
 package org.justonce.admin.api;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import org.justonce.admin.EventOrderId;
-import org.justonce.application.json.NullableText;
 import org.justonce.messaging.DeadLetter;
+import org.justonce.node.json.NullableText;
 
 /** How the API shows a dead letter. */
 final class DeadLetterView {

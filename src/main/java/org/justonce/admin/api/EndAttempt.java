@@ -3,9 +3,9 @@ package org.justonce.admin.api;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
-import org.justonce.application.json.RequestDocument;
+import org.justonce.node.json.RequestDocument;
 import org.justonce.platform.ProblemException;
-import org.justonce.platform.StoredText;
+import org.justonce.text.StoredText;
 
 /**
  * An operator's command to end a payment attempt at a provider.

@@ -1,15 +1,15 @@
 package org.justonce.admin.api;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonObject;
 import java.util.Optional;
 import java.util.Set;
 import org.justonce.admin.SetFailFast;
-import org.justonce.application.json.NullableText;
 import org.justonce.idempotency.FailFastCause;
 import org.justonce.idempotency.FailFastSetting;
 import org.justonce.idempotency.FailFastSwitch;
+import org.justonce.node.json.NullableText;
 
 /** The fail-fast switch as the API shows it: what was set on all nodes, and what this node does. */
 final class FailFastView {

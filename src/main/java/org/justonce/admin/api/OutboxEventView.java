@@ -1,11 +1,11 @@
 package org.justonce.admin.api;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
-import org.justonce.application.json.NullableText;
 import org.justonce.messaging.StoredEvent;
+import org.justonce.node.json.NullableText;
 
 /** An event of the outbox as the admin API shows it. */
 final class OutboxEventView {

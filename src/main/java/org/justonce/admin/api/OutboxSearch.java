@@ -1,9 +1,9 @@
 package org.justonce.admin.api;
 
-import org.justonce.application.paging.QueryParameter;
 import org.justonce.messaging.EventFilter;
 import org.justonce.messaging.OutboxEvents;
 import org.justonce.messaging.StoredEvent;
+import org.justonce.node.paging.QueryParameter;
 
 /** The query parameters of the list of events in the outbox; each may be null. */
 public record OutboxSearch(String state, String stream, String type, String order) {

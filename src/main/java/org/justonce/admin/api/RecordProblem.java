@@ -2,8 +2,8 @@ package org.justonce.admin.api;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
-import org.justonce.platform.ProblemCatalog;
 import org.justonce.platform.ProblemType;
+import org.justonce.problem.ProblemCatalog;
 
 /** Why a record cannot be shown or changed. */
 enum RecordProblem implements ProblemType {

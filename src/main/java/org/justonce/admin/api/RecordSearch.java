@@ -1,10 +1,10 @@
 package org.justonce.admin.api;
 
 import java.util.List;
-import org.justonce.application.paging.QueryParameter;
-import org.justonce.application.paging.TimeRange;
-import org.justonce.idempotency.RecordFilter;
-import org.justonce.idempotency.StoredRecord;
+import org.justonce.idempotency.administration.RecordFilter;
+import org.justonce.idempotency.administration.StoredRecord;
+import org.justonce.node.paging.QueryParameter;
+import org.justonce.node.paging.TimeRange;
 import org.justonce.security.KeyScopes;
 
 /** The query parameters of the list of records; each may be null. */

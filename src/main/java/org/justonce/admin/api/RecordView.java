@@ -1,12 +1,12 @@
 package org.justonce.admin.api;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonValue;
-import org.justonce.application.json.NullableText;
-import org.justonce.idempotency.StoredRecord;
+import org.justonce.idempotency.administration.StoredRecord;
+import org.justonce.node.json.NullableText;
 
 /** A record as the admin API shows it. */
 final class RecordView {

@@ -1,12 +1,12 @@
 package org.justonce.admin.approval;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonObject;
 import java.time.Instant;
 import java.util.List;
-import org.justonce.application.json.NullableText;
-import org.justonce.application.paging.ListCursor;
+import org.justonce.node.json.NullableText;
+import org.justonce.node.paging.ListCursor;
 import org.justonce.order.plan.OrderEffect;
 import org.justonce.security.ApiClient;
 

@@ -5,14 +5,13 @@ import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import java.util.Optional;
 import org.justonce.admin.AuditLog;
-import org.justonce.application.Refusal;
+import org.justonce.business.Refusal;
 import org.justonce.order.OrderProblem;
 import org.justonce.order.plan.MoneyAtRisk;
 import org.justonce.order.plan.Plan;
 import org.justonce.order.plan.PlanResult;
 import org.justonce.order.query.OrderQueries;
 import org.justonce.order.query.PaymentQueries;
-import org.justonce.platform.Database;
 import org.justonce.platform.ProblemException;
 import org.justonce.refund.RefundKey;
 import org.justonce.security.ApiClient;
@@ -21,6 +20,7 @@ import org.justonce.security.AuditAction;
 import org.justonce.security.AuditedMoney;
 import org.justonce.security.AuditedMoney.Outcome;
 import org.justonce.security.CurrentCaller;
+import org.justonce.sql.Database;
 
 /**
  * The only place that executes operators' money commands. It has each command planned under its

@@ -2,8 +2,8 @@ package org.justonce.admin.approval;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
-import org.justonce.platform.ProblemCatalog;
 import org.justonce.platform.ProblemType;
+import org.justonce.problem.ProblemCatalog;
 
 /** Why a request for approval cannot be made or decided. */
 public enum ApprovalProblem implements ProblemType {

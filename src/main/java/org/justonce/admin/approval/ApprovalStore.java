@@ -1,6 +1,6 @@
 package org.justonce.admin.approval;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -15,18 +15,18 @@ import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.justonce.application.TenantScope;
-import org.justonce.application.json.StoredJson;
-import org.justonce.application.paging.TimeSlice;
+import org.justonce.business.TenantScope;
+import org.justonce.dialect.SqlQuery;
+import org.justonce.node.json.StoredJson;
+import org.justonce.node.paging.TimeSlice;
 import org.justonce.order.plan.MoneyAtRisk;
 import org.justonce.order.plan.OrderEffect;
-import org.justonce.platform.Database;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.ListQuery;
-import org.justonce.platform.SqlQuery;
-import org.justonce.platform.StoredInstant;
 import org.justonce.refund.RefundKey;
 import org.justonce.security.ApiClient;
+import org.justonce.sql.Database;
+import org.justonce.sql.Identifiers;
+import org.justonce.sql.ListQuery;
+import org.justonce.sql.StoredInstant;
 
 /**
  * Stores approval requests. Reads do not wait for locks, because an approver keeps a request locked

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.justonce.application.Refusal;
+import org.justonce.business.Refusal;
 import org.justonce.order.plan.MoneyAtRisk;
 import org.justonce.order.plan.OrderEffect;
 import org.justonce.order.plan.Plan;

@@ -4,11 +4,11 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import org.justonce.container.NodeSingleton;
 import org.justonce.order.plan.MoneyAtRisk;
-import org.justonce.platform.Database;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.NodeSingleton;
 import org.justonce.security.ApiClient;
+import org.justonce.sql.Database;
+import org.justonce.sql.Identifiers;
 
 /**
  * Tracks, for the daily limit, the amounts that each person moved without approval in the last 24

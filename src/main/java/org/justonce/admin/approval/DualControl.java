@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.justonce.accounting.ownership.TenantTable;
 import org.justonce.admin.MarkOrderPaid;
 import org.justonce.admin.ResolvePayment;
-import org.justonce.application.Refusal;
+import org.justonce.business.Refusal;
 import org.justonce.correction.Correction;
 import org.justonce.correction.CorrectionResult;
 import org.justonce.correction.ResolutionResult;

@@ -1,6 +1,6 @@
 package org.justonce.admin.approval;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonArray;
 import jakarta.json.JsonArrayBuilder;
@@ -11,11 +11,11 @@ import jakarta.json.JsonValue;
 import java.util.List;
 import org.justonce.admin.MarkOrderPaid;
 import org.justonce.admin.ResolvePayment;
-import org.justonce.application.json.NullableText;
-import org.justonce.application.json.RequestDocument;
 import org.justonce.correction.Correction;
 import org.justonce.correction.FoundData;
 import org.justonce.correction.PaymentShare;
+import org.justonce.node.json.NullableText;
+import org.justonce.node.json.RequestDocument;
 import org.justonce.order.command.CapturePayment;
 import org.justonce.order.command.PlaceOrder;
 import org.justonce.order.command.ReturnLines;
@@ -24,12 +24,12 @@ import org.justonce.payment.AmountRule;
 import org.justonce.payment.Decision;
 import org.justonce.payment.PaymentFact;
 import org.justonce.payment.ResolutionAction;
-import org.justonce.platform.Identifiers;
 import org.justonce.refund.RefundKey;
 import org.justonce.refund.RefundOrder;
 import org.justonce.refund.RefundRecord;
 import org.justonce.security.AuditAction;
 import org.justonce.security.AuditedMoney.Outcome;
+import org.justonce.sql.Identifiers;
 
 /**
  * An operator's command in the form in which it is stored until it is approved.

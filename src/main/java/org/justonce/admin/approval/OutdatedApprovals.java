@@ -3,8 +3,8 @@ package org.justonce.admin.approval;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import java.time.Duration;
-import org.justonce.application.job.JobSchedule;
-import org.justonce.platform.StoredInstant;
+import org.justonce.node.job.JobSchedule;
+import org.justonce.sql.StoredInstant;
 
 /** The periodic job that ends the requests whose orders or payments have changed. */
 @ApplicationScoped

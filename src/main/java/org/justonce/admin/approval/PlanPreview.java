@@ -2,7 +2,7 @@ package org.justonce.admin.approval;
 
 import java.util.List;
 import org.justonce.order.plan.OrderEffect;
-import org.justonce.platform.Sha256;
+import org.justonce.text.Sha256;
 
 /**
  * What an operator is shown of a command's plan. Amounts are in minor units.

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.justonce.admin.approval.MoneyRequest.Kind;
 import org.justonce.admin.approval.PlanPreview.Line;
-import org.justonce.application.TenantScope;
+import org.justonce.business.TenantScope;
 import org.justonce.order.OrderStatus;
 import org.justonce.order.OrderView;
 import org.justonce.order.plan.MoneyAtRisk;

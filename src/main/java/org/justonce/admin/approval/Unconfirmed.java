@@ -1,6 +1,6 @@
 package org.justonce.admin.approval;
 
-import org.justonce.application.Refusal;
+import org.justonce.business.Refusal;
 
 /** Why a command that needs a {@link Confirmation} was neither executed nor stored. */
 public sealed interface Unconfirmed permits PlanPreview, Unconfirmed.Rejected {

@@ -10,8 +10,7 @@ import java.util.OptionalInt;
 import org.justonce.admin.ClosedMessages;
 import org.justonce.admin.ConsumedQueues;
 import org.justonce.admin.EventOrderId;
-import org.justonce.application.TenantScope;
-import org.justonce.application.paging.QueryParameter;
+import org.justonce.business.TenantScope;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.FormFields;
 import org.justonce.console.page.OrderNames;
@@ -22,7 +21,8 @@ import org.justonce.messaging.ConsumedQueue;
 import org.justonce.messaging.DeadLetter;
 import org.justonce.messaging.DeadLetterId;
 import org.justonce.messaging.DeadLetters;
-import org.justonce.platform.Identifiers;
+import org.justonce.node.paging.QueryParameter;
+import org.justonce.sql.Identifiers;
 
 /** The console's list and detail pages of dead letters. */
 @Named("deadLetters")

@@ -7,8 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.justonce.admin.AuditedEndpoints;
-import org.justonce.application.TenantScope;
-import org.justonce.application.paging.QueryParameter;
+import org.justonce.business.TenantScope;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.FormFields;
 import org.justonce.console.page.OrderNames;
@@ -19,6 +18,7 @@ import org.justonce.endpoint.Attempt;
 import org.justonce.endpoint.Delivery;
 import org.justonce.endpoint.Endpoint;
 import org.justonce.endpoint.EndpointQueries;
+import org.justonce.node.paging.QueryParameter;
 import org.justonce.platform.ProblemException;
 
 /** The console page that shows, enables or disables a webhook endpoint, with its deliveries. */

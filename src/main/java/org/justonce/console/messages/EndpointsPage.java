@@ -3,12 +3,12 @@ package org.justonce.console.messages;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
-import org.justonce.application.TenantScope;
-import org.justonce.application.paging.QueryParameter;
+import org.justonce.business.TenantScope;
 import org.justonce.console.page.PageParameters;
 import org.justonce.console.page.PagedList;
 import org.justonce.endpoint.Endpoint;
 import org.justonce.endpoint.EndpointQueries;
+import org.justonce.node.paging.QueryParameter;
 
 /** The console's list of the webhook endpoints of all tenants. */
 @Named("endpoints")

@@ -4,15 +4,15 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
-import org.justonce.application.BusinessTime;
-import org.justonce.application.paging.QueryParameter;
-import org.justonce.application.paging.TimeRange;
+import org.justonce.business.BusinessTime;
 import org.justonce.console.page.ListPage;
 import org.justonce.console.page.PageParameters;
 import org.justonce.messaging.MessageCursor;
 import org.justonce.messaging.MessageFilter;
 import org.justonce.messaging.MessageQueries;
 import org.justonce.messaging.TakenMessage;
+import org.justonce.node.paging.QueryParameter;
+import org.justonce.node.paging.TimeRange;
 
 /** The console's list of the inbox: messages that a consumer has processed ("taken"). */
 @Named("inbox")

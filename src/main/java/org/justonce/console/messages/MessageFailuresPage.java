@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Optional;
 import org.justonce.admin.ClosedMessages;
 import org.justonce.admin.ConsumedQueues;
-import org.justonce.application.BusinessTime;
-import org.justonce.application.paging.QueryParameter;
+import org.justonce.business.BusinessTime;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.ListPage;
 import org.justonce.console.page.PageUrls;
 import org.justonce.messaging.FailedMessage;
 import org.justonce.messaging.MessageCursor;
 import org.justonce.messaging.MessageQueries;
+import org.justonce.node.paging.QueryParameter;
 
 /** The console page that lists and acknowledges failed messages that are still unprocessed. */
 @Named("failures")

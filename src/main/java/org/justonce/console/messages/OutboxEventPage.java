@@ -12,7 +12,7 @@ import org.justonce.messaging.EventParking.Parking;
 import org.justonce.messaging.EventParking.Retry;
 import org.justonce.messaging.OutboxEvents;
 import org.justonce.messaging.StoredEvent;
-import org.justonce.platform.Identifiers;
+import org.justonce.sql.Identifiers;
 
 /** One event of the outbox in the console, and what may be done to it. */
 @Named("outboxEvent")

@@ -7,15 +7,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.justonce.admin.api.OutboxSearch;
-import org.justonce.application.BusinessTime;
-import org.justonce.application.TenantScope;
-import org.justonce.application.paging.QueryParameter;
+import org.justonce.business.BusinessTime;
+import org.justonce.business.TenantScope;
 import org.justonce.console.page.Labels;
 import org.justonce.console.page.ListPage;
 import org.justonce.console.page.OrderNames;
 import org.justonce.console.page.PageParameters;
 import org.justonce.messaging.OutboxEvents;
 import org.justonce.messaging.StoredEvent;
+import org.justonce.node.paging.QueryParameter;
 
 /** The console's list of outbox events. An event's "stream" is the id of its order. */
 @Named("outbox")

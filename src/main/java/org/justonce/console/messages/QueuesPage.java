@@ -13,8 +13,8 @@ import org.justonce.broker.QueueState;
 import org.justonce.broker.UnreadableDeadLetters;
 import org.justonce.console.page.Concern;
 import org.justonce.messaging.ConsumedQueue;
-import org.justonce.messaging.Destinations;
-import org.justonce.messaging.OutboxRelay;
+import org.justonce.messaging.jms.Destinations;
+import org.justonce.messaging.outbox.OutboxRelay;
 import org.justonce.reply.ReplyRelay;
 import org.justonce.reply.UndeliverableReplies;
 

@@ -8,7 +8,7 @@ import java.time.format.DateTimeParseException;
 import java.util.Map;
 import org.justonce.admin.AuditedEndpoints;
 import org.justonce.admin.ResendEvents;
-import org.justonce.application.BusinessTime;
+import org.justonce.business.BusinessTime;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.FormDeeds;
 import org.justonce.console.page.FormFields;

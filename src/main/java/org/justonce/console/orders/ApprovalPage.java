@@ -12,7 +12,7 @@ import org.justonce.admin.approval.Approval;
 import org.justonce.admin.approval.ApprovalStore;
 import org.justonce.admin.approval.Approvals;
 import org.justonce.admin.approval.MoneyRequest;
-import org.justonce.application.TenantScope;
+import org.justonce.business.TenantScope;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.PageUrls;
 import org.justonce.console.page.ReasonForm;

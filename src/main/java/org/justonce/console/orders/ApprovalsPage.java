@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.justonce.admin.approval.Approval;
 import org.justonce.admin.approval.ApprovalStore;
-import org.justonce.application.BusinessTime;
+import org.justonce.business.BusinessTime;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.Labels;
 import org.justonce.console.page.ListPage;

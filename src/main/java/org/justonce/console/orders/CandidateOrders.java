@@ -5,13 +5,13 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.justonce.application.paging.Paging;
-import org.justonce.application.paging.Sort;
+import org.justonce.node.paging.Paging;
+import org.justonce.node.paging.Sort;
 import org.justonce.order.query.OrderList;
 import org.justonce.payment.AmountRule;
 import org.justonce.payment.PaymentView;
 import org.justonce.payment.ProviderTenants;
-import org.justonce.platform.StoredText;
+import org.justonce.text.StoredText;
 
 /** Suggests orders to which an unapplied payment (money that pays no order) can be applied. */
 @ApplicationScoped

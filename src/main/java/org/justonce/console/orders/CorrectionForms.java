@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.justonce.application.TenantScope;
+import org.justonce.business.TenantScope;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.FormFields;
@@ -18,7 +18,7 @@ import org.justonce.correction.Correction;
 import org.justonce.correction.CorrectionResult;
 import org.justonce.payment.Decision;
 import org.justonce.payment.receipt.ReceiptPart;
-import org.justonce.platform.Identifiers;
+import org.justonce.sql.Identifiers;
 
 /** The forms of the payment and order pages that correct the books. None of them sends money. */
 @Named("corrections")

@@ -6,7 +6,7 @@ import java.util.List;
 import org.justonce.accounting.journal.Statement;
 import org.justonce.accounting.journal.StatementFigure;
 import org.justonce.accounting.report.ReportPeriod;
-import org.justonce.application.BusinessTime;
+import org.justonce.business.BusinessTime;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.Chart;
 

@@ -6,14 +6,14 @@ import jakarta.inject.Named;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import org.justonce.application.BusinessTime;
-import org.justonce.application.paging.Paging;
-import org.justonce.application.paging.Sort;
+import org.justonce.business.BusinessTime;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.Labels;
 import org.justonce.console.page.ListPage;
 import org.justonce.console.page.PageParameters;
 import org.justonce.inquiry.DisputeList;
+import org.justonce.node.paging.Paging;
+import org.justonce.node.paging.Sort;
 
 /** The console's list of disputes: oldest first for open disputes, otherwise newest first. */
 @Named("disputes")

@@ -13,7 +13,7 @@ import org.justonce.accounting.journal.JournalQueries;
 import org.justonce.accounting.journal.JournalRange;
 import org.justonce.accounting.journal.JournalSelection;
 import org.justonce.admin.JournalExport;
-import org.justonce.application.BusinessTime;
+import org.justonce.business.BusinessTime;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.Labels;
 import org.justonce.console.page.PageParameters;

@@ -11,11 +11,11 @@ import org.justonce.accounting.report.MoneyMovement;
 import org.justonce.accounting.report.ReconciliationReport;
 import org.justonce.accounting.report.ReportPeriod;
 import org.justonce.admin.ReconciliationExport;
-import org.justonce.application.BusinessTime;
-import org.justonce.application.paging.ListCursor;
+import org.justonce.business.BusinessTime;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.PageParameters;
 import org.justonce.console.page.PagedList;
+import org.justonce.node.paging.ListCursor;
 import org.justonce.spreadsheet.TableFormat;
 
 /** The console's list of the payments, refunds and disputes of one day. */

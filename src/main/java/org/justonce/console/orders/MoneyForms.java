@@ -14,7 +14,7 @@ import org.justonce.admin.approval.DualControl;
 import org.justonce.admin.approval.PlanPreview;
 import org.justonce.admin.approval.ResultOrApproval;
 import org.justonce.admin.approval.Unconfirmed;
-import org.justonce.application.Refusal;
+import org.justonce.business.Refusal;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.FormFields;
 import org.justonce.correction.ResolutionResult;

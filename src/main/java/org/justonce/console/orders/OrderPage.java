@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.justonce.admin.MarkOrderPaid;
 import org.justonce.admin.approval.ApprovalStore;
-import org.justonce.application.TenantScope;
+import org.justonce.business.TenantScope;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.DetailPage;

@@ -20,7 +20,7 @@ import org.justonce.payment.hold.AuthorizationStatus;
 import org.justonce.payment.hold.AuthorizationView;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
-import org.justonce.platform.StoredInstant;
+import org.justonce.sql.StoredInstant;
 
 /** The order page's section for expiry, card authorization, capture and cancellation. */
 @Named("terms")

@@ -10,10 +10,7 @@ import java.util.stream.Stream;
 import org.justonce.admin.ReceiptView;
 import org.justonce.admin.ResolvePayment;
 import org.justonce.admin.VisibleReceipts;
-import org.justonce.application.TenantScope;
-import org.justonce.application.paging.Paging;
-import org.justonce.application.paging.Sort;
-import org.justonce.application.paging.TimeRange;
+import org.justonce.business.TenantScope;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.DetailPage;
@@ -25,6 +22,9 @@ import org.justonce.console.page.Times;
 import org.justonce.correction.PaymentShare;
 import org.justonce.correction.ResolutionResult;
 import org.justonce.inquiry.AuditList;
+import org.justonce.node.paging.Paging;
+import org.justonce.node.paging.Sort;
+import org.justonce.node.paging.TimeRange;
 import org.justonce.order.OrderStatus;
 import org.justonce.order.OrderView;
 import org.justonce.order.query.OrderList;
@@ -37,10 +37,10 @@ import org.justonce.payment.PaymentConfirmation;
 import org.justonce.payment.PaymentView;
 import org.justonce.payment.ResolutionAction;
 import org.justonce.payment.receipt.ReceiptPart;
-import org.justonce.platform.StoredText;
 import org.justonce.provider.ProviderEventStore;
 import org.justonce.security.AuditAction;
 import org.justonce.security.CurrentCaller;
+import org.justonce.text.StoredText;
 
 /** The console page of a payment, with forms to resolve one that is unapplied (pays no order). */
 @Named("payment")

@@ -6,10 +6,10 @@ import jakarta.inject.Named;
 import java.util.Map;
 import java.util.Optional;
 import org.justonce.admin.EventOrderId;
-import org.justonce.application.paging.ListCursor;
 import org.justonce.console.page.FormFields;
 import org.justonce.console.page.PageParameters;
 import org.justonce.console.page.PagedList;
+import org.justonce.node.paging.ListCursor;
 import org.justonce.provider.ProviderEvent;
 import org.justonce.provider.ProviderEventStore;
 

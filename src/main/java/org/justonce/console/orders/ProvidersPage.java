@@ -8,7 +8,6 @@ import java.util.List;
 import org.justonce.admin.EventOrderId;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.PageUrls;
-import org.justonce.platform.StoredInstant;
 import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.PaymentProviders;
 import org.justonce.provider.ProviderAccount;
@@ -20,6 +19,7 @@ import org.justonce.provider.reconcile.WorkItem;
 import org.justonce.provider.reconcile.WorkItemStore;
 import org.justonce.security.AuditAction;
 import org.justonce.security.AuditTrail;
+import org.justonce.sql.StoredInstant;
 
 /** The console's pages of payment providers, with their webhook and polling status. */
 @Named("providers")

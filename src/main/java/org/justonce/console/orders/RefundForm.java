@@ -10,7 +10,7 @@ import java.util.StringJoiner;
 import java.util.UUID;
 import java.util.function.ObjLongConsumer;
 import java.util.stream.Stream;
-import org.justonce.application.TenantScope;
+import org.justonce.business.TenantScope;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.FormFields;

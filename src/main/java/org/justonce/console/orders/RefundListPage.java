@@ -6,7 +6,7 @@ import jakarta.inject.Named;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import org.justonce.application.BusinessTime;
+import org.justonce.business.BusinessTime;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.Labels;
 import org.justonce.console.page.ListPage;

@@ -15,7 +15,7 @@ import org.justonce.correction.PaymentShare;
 import org.justonce.order.query.OrderList;
 import org.justonce.payment.AmountRule;
 import org.justonce.payment.ResolutionAction;
-import org.justonce.platform.StoredText;
+import org.justonce.text.StoredText;
 
 /** The console form that splits a payment that pays no order into shares, one per order. */
 @Named("split")

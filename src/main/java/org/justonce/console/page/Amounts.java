@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.justonce.application.AmountFormat;
+import org.justonce.business.AmountFormat;
 import org.justonce.order.plan.MoneyAtRisk;
 
 /**

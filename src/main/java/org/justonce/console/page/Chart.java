@@ -1,6 +1,6 @@
 package org.justonce.console.page;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonValue;
@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.justonce.application.BusinessTime;
+import org.justonce.business.BusinessTime;
 
 /**
  * A line chart, which can also be shown as a table.

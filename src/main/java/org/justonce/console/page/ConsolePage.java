@@ -17,9 +17,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
-import org.justonce.platform.StoredText;
 import org.justonce.spreadsheet.TableFormat;
 import org.justonce.spreadsheet.TooManyRowsException;
+import org.justonce.text.StoredText;
 
 /** Static access to the console's Faces request: input, messages, redirects and downloads. */
 public final class ConsolePage {

@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import org.justonce.payment.receipt.OrderBalance;
-import org.justonce.platform.Identifiers;
+import org.justonce.sql.Identifiers;
 
 /** Turns the codes of states, actions and problems into display labels. */
 @Named("labels")

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import org.justonce.application.BusinessTime;
+import org.justonce.business.BusinessTime;
 import org.justonce.platform.ProblemException;
 import org.justonce.spreadsheet.TableFormat;
 import org.justonce.spreadsheet.TableWriter;

@@ -8,10 +8,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.justonce.application.TenantScope;
+import org.justonce.business.TenantScope;
 import org.justonce.order.query.OrderList;
-import org.justonce.platform.Identifiers;
 import org.justonce.platform.ProblemException;
+import org.justonce.sql.Identifiers;
 
 /** Supplies the display name of an order: the shop's reference, or else the end of its id. */
 @Named("orderNames")

@@ -10,19 +10,19 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.justonce.application.BusinessTime;
-import org.justonce.application.TenantScope;
-import org.justonce.application.paging.ListCursor;
-import org.justonce.application.paging.Paging;
-import org.justonce.application.paging.QueryParameter;
-import org.justonce.application.paging.Sort;
-import org.justonce.application.paging.TimeRange;
-import org.justonce.application.paging.TimeSlice;
-import org.justonce.platform.CommonProblem;
+import org.justonce.business.BusinessTime;
+import org.justonce.business.TenantScope;
+import org.justonce.node.paging.ListCursor;
+import org.justonce.node.paging.Paging;
+import org.justonce.node.paging.QueryParameter;
+import org.justonce.node.paging.Sort;
+import org.justonce.node.paging.TimeRange;
+import org.justonce.node.paging.TimeSlice;
 import org.justonce.platform.ProblemException;
-import org.justonce.platform.StoredInstant;
+import org.justonce.problem.CommonProblem;
 import org.justonce.security.CurrentCaller;
 import org.justonce.spreadsheet.TableFormat;
+import org.justonce.sql.StoredInstant;
 
 /**
  * Reads the URL parameters of the current console page. Values are trimmed, and an empty value is

@@ -6,7 +6,7 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.justonce.admin.approval.Approval;
-import org.justonce.application.AmountFormat;
+import org.justonce.business.AmountFormat;
 import org.justonce.inquiry.AuditList;
 import org.justonce.security.AuditAction;
 import org.justonce.security.AuditedMoney;

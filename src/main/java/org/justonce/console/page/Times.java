@@ -8,8 +8,8 @@ import java.time.LocalDate;
 import java.time.YearMonth;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
-import org.justonce.application.BusinessTime;
-import org.justonce.platform.StoredInstant;
+import org.justonce.business.BusinessTime;
+import org.justonce.sql.StoredInstant;
 
 /** Formats absolute and relative times for the console, in its configured time zone. */
 @Named("times")

@@ -3,8 +3,6 @@ package org.justonce.console.products;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
-import org.justonce.application.paging.QueryParameter;
-import org.justonce.application.paging.TextCursor;
 import org.justonce.catalogue.AuditedCatalogue;
 import org.justonce.catalogue.ProductFilter;
 import org.justonce.catalogue.ProductQueries;
@@ -14,6 +12,8 @@ import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.FormFields;
 import org.justonce.console.page.PageParameters;
 import org.justonce.console.page.PagedList;
+import org.justonce.node.paging.QueryParameter;
+import org.justonce.node.paging.TextCursor;
 import org.justonce.platform.ProblemException;
 
 /** The console's list of products, with the form that creates one. */

@@ -3,15 +3,15 @@ package org.justonce.order.api;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.Optional;
-import org.justonce.application.TenantScope;
-import org.justonce.application.paging.PageResponse;
-import org.justonce.application.paging.QueryParameter;
-import org.justonce.application.paging.TextCursor;
+import org.justonce.business.TenantScope;
+import org.justonce.node.paging.PageLimit;
+import org.justonce.node.paging.PageResponse;
+import org.justonce.node.paging.QueryParameter;
+import org.justonce.node.paging.TextCursor;
 import org.justonce.order.HistoryView;
 import org.justonce.order.query.OrderQueries;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.PageLimit;
 import org.justonce.platform.ProblemException;
+import org.justonce.sql.Identifiers;
 
 /**
  * A request for one page of an order's history.

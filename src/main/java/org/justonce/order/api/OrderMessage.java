@@ -1,12 +1,12 @@
 package org.justonce.order.api;
 
 import java.util.List;
-import org.justonce.application.json.RequestDocument;
+import org.justonce.node.json.RequestDocument;
 import org.justonce.order.command.CapturePayment;
 import org.justonce.order.command.ExtendOrder;
 import org.justonce.order.command.PlaceOrder;
 import org.justonce.platform.CallerTenant;
-import org.justonce.platform.StoredText;
+import org.justonce.text.StoredText;
 
 /** A command on the orders queue. It names its tenant, because a queue identifies no sender. */
 sealed interface OrderMessage {

@@ -1,6 +1,6 @@
 package org.justonce.order.api;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonException;
 import jakarta.json.stream.JsonParser;

@@ -1,7 +1,7 @@
 package org.justonce.order.api;
 
 import jakarta.ws.rs.core.Response;
-import org.justonce.application.Refusal;
+import org.justonce.business.Refusal;
 import org.justonce.order.OrderProblem;
 import org.justonce.payment.PaymentProblem;
 import org.justonce.platform.Problem;

@@ -6,15 +6,15 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import java.io.IOException;
 import java.util.Optional;
-import org.justonce.application.TenantScope;
-import org.justonce.application.json.RequestDocument;
+import org.justonce.business.TenantScope;
+import org.justonce.log.Log;
+import org.justonce.node.json.RequestDocument;
 import org.justonce.order.OrderService;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Door;
 import org.justonce.payment.PaymentFact;
 import org.justonce.platform.CallerTenant;
-import org.justonce.platform.Log;
-import org.justonce.platform.StrictJson;
+import org.justonce.text.StrictJson;
 
 /**
  * Notes in the history of an order that the API layer has stopped a duplicate: the operation, which

@@ -1,6 +1,6 @@
 package org.justonce.order.command;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
@@ -10,8 +10,8 @@ import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.util.List;
-import org.justonce.application.json.RequestDocument;
-import org.justonce.platform.StoredText;
+import org.justonce.node.json.RequestDocument;
+import org.justonce.text.StoredText;
 
 /**
  * A surcharge or discount on an order's total, such as postage or a voucher.

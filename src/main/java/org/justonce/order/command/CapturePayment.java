@@ -1,7 +1,7 @@
 package org.justonce.order.command;
 
 import jakarta.validation.constraints.Min;
-import org.justonce.application.json.RequestDocument;
+import org.justonce.node.json.RequestDocument;
 
 /**
  * The command to capture (collect) the money that a card authorization holds for an order.

@@ -11,7 +11,7 @@ import java.lang.annotation.Target;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.justonce.platform.FieldErrorCode;
+import org.justonce.text.FieldErrorCode;
 
 /** No sku stands in two lines; each further one is a violation of its own. */
 @FieldErrorCode("duplicate")

@@ -1,8 +1,8 @@
 package org.justonce.order.command;
 
 import java.time.Instant;
-import org.justonce.application.json.RequestDocument;
-import org.justonce.application.json.TimestampField;
+import org.justonce.node.json.RequestDocument;
+import org.justonce.node.json.TimestampField;
 
 /** The command to move the dates of an unpaid order. Null leaves a date as it is. */
 public record ExtendOrder(Instant dueAt, Instant expiresAt) {

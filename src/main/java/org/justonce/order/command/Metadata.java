@@ -1,13 +1,13 @@
 package org.justonce.order.command;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.justonce.application.json.RequestDocument;
-import org.justonce.platform.StoredText;
+import org.justonce.node.json.RequestDocument;
+import org.justonce.text.StoredText;
 
 /** Reads and validates the key-value strings that a shop attaches to an order for its own use. */
 final class Metadata {

@@ -6,10 +6,10 @@ import jakarta.validation.Valid;
 import jakarta.validation.constraints.Size;
 import java.time.Instant;
 import java.util.List;
-import org.justonce.application.json.Nfc;
-import org.justonce.application.json.RequestDocument;
-import org.justonce.application.json.TimestampField;
-import org.justonce.platform.StoredText;
+import org.justonce.node.json.Nfc;
+import org.justonce.node.json.RequestDocument;
+import org.justonce.node.json.TimestampField;
+import org.justonce.text.StoredText;
 
 /**
  * The optional fields of a new order.

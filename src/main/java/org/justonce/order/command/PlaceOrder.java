@@ -8,12 +8,12 @@ import jakarta.validation.constraints.Size;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.stream.Stream;
-import org.justonce.application.json.Currencies;
-import org.justonce.application.json.CurrencyCode;
-import org.justonce.application.json.RequestDocument;
 import org.justonce.catalogue.PutProduct;
+import org.justonce.node.json.Currencies;
+import org.justonce.node.json.CurrencyCode;
+import org.justonce.node.json.RequestDocument;
 import org.justonce.platform.ProblemException;
-import org.justonce.platform.StoredText;
+import org.justonce.text.StoredText;
 
 /** The command to place an order: an ISO 4217 currency and 1 to 100 lines, each SKU once. */
 public record PlaceOrder(

@@ -1,7 +1,7 @@
 package org.justonce.order.erasure;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -13,13 +13,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.justonce.application.json.Nfc;
+import org.justonce.dialect.SqlQuery;
+import org.justonce.node.json.Nfc;
 import org.justonce.order.Order;
 import org.justonce.order.OrderStore;
 import org.justonce.order.search.MetadataIndex;
-import org.justonce.platform.Database;
-import org.justonce.platform.SqlQuery;
-import org.justonce.platform.StrictJson;
+import org.justonce.sql.Database;
+import org.justonce.text.StrictJson;
 
 /**
  * Erases the metadata of an order wherever it is stored, and the personal data in its provider

@@ -1,6 +1,6 @@
 package org.justonce.order.erasure;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
@@ -13,11 +13,11 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.justonce.dialect.SqlQuery;
 import org.justonce.payment.PaymentStore;
-import org.justonce.platform.Database;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.SqlQuery;
-import org.justonce.platform.StrictJson;
+import org.justonce.sql.Database;
+import org.justonce.sql.Identifiers;
+import org.justonce.text.StrictJson;
 
 /**
  * Removes personal data from the stored copies of providers' events about an order. A provider may

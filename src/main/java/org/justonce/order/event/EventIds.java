@@ -2,7 +2,7 @@ package org.justonce.order.event;
 
 import java.util.Objects;
 import org.justonce.payment.reversal.PaymentReversalFact;
-import org.justonce.platform.Sha256;
+import org.justonce.text.Sha256;
 
 /**
  * Derives event ids from the facts that they report, so that a fact which is booked again after a

@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.justonce.order.command.OrderDetails;
 import org.justonce.order.command.PlaceOrder;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.Sha256;
+import org.justonce.sql.Identifiers;
+import org.justonce.text.Sha256;
 
 /**
  * Derives the id of an order with a reference from its request, so that an order which is placed

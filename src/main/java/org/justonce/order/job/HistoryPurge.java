@@ -5,10 +5,10 @@ import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
-import org.justonce.application.Configured;
-import org.justonce.application.job.JobSchedule;
-import org.justonce.platform.MeasuredPurge;
-import org.justonce.platform.PurgeRule;
+import org.justonce.background.MeasuredPurge;
+import org.justonce.dialect.PurgeRule;
+import org.justonce.node.Configured;
+import org.justonce.node.job.JobSchedule;
 import org.justonce.setting.Setting;
 
 /** Deletes what happened to orders long ago, on every node. Orders and payments stay. */

@@ -7,11 +7,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
-import org.justonce.application.job.JobSchedule;
-import org.justonce.application.paging.ListCursor;
+import org.justonce.node.job.JobSchedule;
+import org.justonce.node.paging.ListCursor;
 import org.justonce.order.search.MetadataBackfill;
 import org.justonce.order.search.MetadataIndex;
-import org.justonce.platform.StoredInstant;
+import org.justonce.sql.StoredInstant;
 
 /** The periodic job that adds missing orders to the metadata index, newest first. */
 @ApplicationScoped

@@ -1,13 +1,13 @@
 package org.justonce.order.plan;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonArray;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.util.List;
-import org.justonce.application.json.RequestDocument;
+import org.justonce.node.json.RequestDocument;
 
 /**
  * What an operator's command does to one order, in minor units.

@@ -3,7 +3,7 @@ package org.justonce.order.plan;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.justonce.application.Refusal;
+import org.justonce.business.Refusal;
 
 /**
  * What a command is going to do, decided under the command's locks. A plan holds until its

@@ -2,7 +2,7 @@ package org.justonce.order.query;
 
 import java.time.Instant;
 import java.util.Map;
-import org.justonce.application.TenantScope;
+import org.justonce.business.TenantScope;
 import org.justonce.order.OrderStatus;
 
 /**

@@ -18,13 +18,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.justonce.application.TenantScope;
-import org.justonce.application.json.StoredJson;
-import org.justonce.application.paging.ListCursor;
-import org.justonce.application.paging.Paging;
-import org.justonce.application.paging.Sort;
-import org.justonce.application.paging.SortedQuery;
-import org.justonce.application.paging.TimeRange;
+import org.justonce.business.TenantScope;
+import org.justonce.node.json.StoredJson;
+import org.justonce.node.paging.ListCursor;
+import org.justonce.node.paging.Paging;
+import org.justonce.node.paging.Sort;
+import org.justonce.node.paging.SortedQuery;
+import org.justonce.node.paging.TimeRange;
 import org.justonce.order.Order;
 import org.justonce.order.OrderAuthorization;
 import org.justonce.order.OrderStatus;
@@ -32,12 +32,12 @@ import org.justonce.order.Receivable;
 import org.justonce.order.search.MetadataIndex;
 import org.justonce.payment.hold.AuthorizationView;
 import org.justonce.payment.receipt.OrderBalance;
-import org.justonce.platform.Database;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.ListQuery;
 import org.justonce.platform.ProblemException;
-import org.justonce.platform.StoredInstant;
 import org.justonce.security.CurrentCaller;
+import org.justonce.sql.Database;
+import org.justonce.sql.Identifiers;
+import org.justonce.sql.ListQuery;
+import org.justonce.sql.StoredInstant;
 
 /** Lists orders for API and console. The instance methods return only the caller's orders. */
 @ApplicationScoped

@@ -10,8 +10,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.justonce.application.TenantScope;
-import org.justonce.application.paging.ListCursor;
+import org.justonce.business.TenantScope;
+import org.justonce.node.paging.ListCursor;
 import org.justonce.order.HistoryEntry;
 import org.justonce.order.HistoryView;
 import org.justonce.order.Order;
@@ -24,11 +24,11 @@ import org.justonce.payment.Payment;
 import org.justonce.payment.PaymentStore;
 import org.justonce.payment.receipt.ReceiptStore;
 import org.justonce.payment.receipt.Refundable;
-import org.justonce.platform.Database;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.ListQuery;
 import org.justonce.platform.ProblemException;
 import org.justonce.recovery.Recoveries;
+import org.justonce.sql.Database;
+import org.justonce.sql.Identifiers;
+import org.justonce.sql.ListQuery;
 
 /**
  * Reads orders and their history. This is not an EJB, so database exceptions reach the caller

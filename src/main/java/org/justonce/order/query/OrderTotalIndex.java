@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.justonce.application.TenantScope;
-import org.justonce.application.paging.SortedQuery;
-import org.justonce.platform.Database;
-import org.justonce.platform.ListQuery;
+import org.justonce.business.TenantScope;
+import org.justonce.node.paging.SortedQuery;
+import org.justonce.sql.Database;
+import org.justonce.sql.ListQuery;
 
 /**
  * Finds the ranges of the index {@code customer_order_total} that hold an amount. Each range is

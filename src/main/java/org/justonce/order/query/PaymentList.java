@@ -8,21 +8,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import org.justonce.accounting.ownership.TenantTable;
-import org.justonce.application.TenantScope;
-import org.justonce.application.json.Nfc;
-import org.justonce.application.paging.ListCursor;
-import org.justonce.application.paging.Paging;
-import org.justonce.application.paging.Sort;
-import org.justonce.application.paging.SortedQuery;
-import org.justonce.application.paging.TimeRange;
-import org.justonce.application.paging.TimeSlice;
+import org.justonce.business.TenantScope;
+import org.justonce.node.json.Nfc;
+import org.justonce.node.paging.ListCursor;
+import org.justonce.node.paging.Paging;
+import org.justonce.node.paging.Sort;
+import org.justonce.node.paging.SortedQuery;
+import org.justonce.node.paging.TimeRange;
+import org.justonce.node.paging.TimeSlice;
 import org.justonce.payment.Decision;
 import org.justonce.payment.Payment;
 import org.justonce.payment.PaymentView;
-import org.justonce.platform.Database;
-import org.justonce.platform.Identifiers;
 import org.justonce.platform.ProblemException;
 import org.justonce.security.CurrentCaller;
+import org.justonce.sql.Database;
+import org.justonce.sql.Identifiers;
 
 /** Lists payments for the admin API and the console. */
 @ApplicationScoped

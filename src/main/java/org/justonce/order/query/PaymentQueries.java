@@ -5,7 +5,7 @@ import jakarta.inject.Inject;
 import jakarta.interceptor.Interceptors;
 import java.util.List;
 import java.util.Optional;
-import org.justonce.application.OutageInterceptor;
+import org.justonce.node.OutageInterceptor;
 import org.justonce.payment.Payment;
 import org.justonce.payment.PaymentFact;
 import org.justonce.payment.PaymentStore;
@@ -13,8 +13,8 @@ import org.justonce.payment.PaymentView;
 import org.justonce.payment.receipt.OrderReceipts;
 import org.justonce.payment.receipt.Receipt;
 import org.justonce.payment.receipt.ReceiptStore;
-import org.justonce.platform.Database;
-import org.justonce.platform.Identifiers;
+import org.justonce.sql.Database;
+import org.justonce.sql.Identifiers;
 
 /** Looks up payments of any tenant for operators. Transaction: required; takes no locks. */
 @Stateless

@@ -4,17 +4,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.justonce.accounting.journal.Journal;
-import org.justonce.application.TenantScope;
+import org.justonce.business.TenantScope;
 import org.justonce.order.HistoryView;
 import org.justonce.payment.Payment;
 import org.justonce.payment.PaymentView;
 import org.justonce.payment.receipt.ReceiptRows;
 import org.justonce.payment.receipt.ReferenceLinks;
-import org.justonce.platform.Database;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.ListQuery;
 import org.justonce.security.ApiClient;
 import org.justonce.security.CurrentCaller;
+import org.justonce.sql.Database;
+import org.justonce.sql.Identifiers;
+import org.justonce.sql.ListQuery;
 
 /**
  * Withholds what a tenant's own payment tells about another tenant, after money was split, moved or

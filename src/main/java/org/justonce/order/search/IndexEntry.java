@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import org.justonce.platform.Sha256;
+import org.justonce.text.Sha256;
 
 /**
  * What the metadata index holds of a value, or of one of its words. The hashes are stored, so their

@@ -11,12 +11,12 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.justonce.application.json.StoredJson;
-import org.justonce.application.paging.ListCursor;
-import org.justonce.platform.Database;
-import org.justonce.platform.ListQuery;
-import org.justonce.platform.SqlChange;
-import org.justonce.platform.SqlQuery;
+import org.justonce.dialect.SqlChange;
+import org.justonce.dialect.SqlQuery;
+import org.justonce.node.json.StoredJson;
+import org.justonce.node.paging.ListCursor;
+import org.justonce.sql.Database;
+import org.justonce.sql.ListQuery;
 
 /**
  * Adds orders to the metadata search index that were placed before a metadata key became

@@ -6,10 +6,10 @@ import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import java.time.Duration;
 import java.util.List;
-import org.justonce.application.job.JobSchedule;
-import org.justonce.platform.Database;
-import org.justonce.platform.Log;
-import org.justonce.platform.WakeUp;
+import org.justonce.background.WakeUp;
+import org.justonce.log.Log;
+import org.justonce.node.job.JobSchedule;
+import org.justonce.sql.Database;
 
 /**
  * Corrects PostgreSQL's count of reserved units from the order lines (ADR 44). The count misses

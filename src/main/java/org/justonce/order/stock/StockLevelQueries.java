@@ -13,11 +13,11 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.justonce.application.job.JobSchedule;
 import org.justonce.catalogue.StockLevel;
 import org.justonce.catalogue.StockLevels;
-import org.justonce.platform.Database;
-import org.justonce.platform.SqlQuery;
+import org.justonce.dialect.SqlQuery;
+import org.justonce.node.job.JobSchedule;
+import org.justonce.sql.Database;
 
 /**
  * Derives the available, reserved and sold units of products from their orders.

@@ -7,12 +7,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.justonce.container.NodeSingleton;
 import org.justonce.payment.PaymentFact;
 import org.justonce.payment.reversal.PaymentReversalFact;
-import org.justonce.platform.Database;
-import org.justonce.platform.LayersUnit;
-import org.justonce.platform.NodeSingleton;
-import org.justonce.platform.StoredInstant;
+import org.justonce.sql.Database;
+import org.justonce.sql.LayersUnit;
+import org.justonce.sql.StoredInstant;
 
 /** Stores authorization holds in the caller's transaction, which must have locked the order. */
 @NodeSingleton

@@ -1,13 +1,13 @@
 package org.justonce.payment.hold;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonNumber;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import java.time.Instant;
-import org.justonce.application.json.NullableText;
-import org.justonce.application.json.StoredJson;
+import org.justonce.node.json.NullableText;
+import org.justonce.node.json.StoredJson;
 
 /**
  * A card authorization hold, as the API and order events show it.

@@ -6,8 +6,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.justonce.application.AmountFormat;
-import org.justonce.application.Refusal;
+import org.justonce.business.AmountFormat;
+import org.justonce.business.Refusal;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Decision;
 import org.justonce.payment.Door;
@@ -21,8 +21,8 @@ import org.justonce.payment.reversal.PaymentReversal;
 import org.justonce.payment.reversal.PaymentReversalFact;
 import org.justonce.payment.reversal.PaymentReversalStore;
 import org.justonce.payment.reversal.RefundStatus;
-import org.justonce.platform.Database;
-import org.justonce.platform.StoredInstant;
+import org.justonce.sql.Database;
+import org.justonce.sql.StoredInstant;
 
 /**
  * A receipt that this transaction has locked and loaded. A command changes the receipt through this

@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.justonce.application.Refusal;
+import org.justonce.business.Refusal;
 import org.justonce.payment.PaymentConfirmation;
 import org.justonce.payment.PaymentProblem;
 import org.justonce.payment.reversal.PaymentReversalFact.State;

@@ -9,14 +9,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.justonce.application.json.Nfc;
+import org.justonce.dialect.SqlQuery;
+import org.justonce.node.json.Nfc;
 import org.justonce.payment.Payment;
 import org.justonce.payment.PaymentConfirmation;
 import org.justonce.payment.hold.AuthorizationStore;
 import org.justonce.payment.reversal.PaymentReversalFact.State;
 import org.justonce.payment.reversal.RefundStatus;
-import org.justonce.platform.Database;
-import org.justonce.platform.SqlQuery;
+import org.justonce.sql.Database;
 
 /**
  * Reads a receipt's refunds and disputes, in a fixed number of queries that wait for no lock. The

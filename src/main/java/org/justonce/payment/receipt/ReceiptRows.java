@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.justonce.payment.Payment;
 import org.justonce.payment.PaymentView;
-import org.justonce.platform.Database;
+import org.justonce.sql.Database;
 
 /**
  * Finds the payment rows of a receipt, as copies that JPA does not manage. It waits for no lock.

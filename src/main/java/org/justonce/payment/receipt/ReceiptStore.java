@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.justonce.container.NodeSingleton;
+import org.justonce.dialect.SqlQuery;
 import org.justonce.payment.Door;
 import org.justonce.payment.Payment;
 import org.justonce.payment.PaymentFact;
@@ -15,10 +17,8 @@ import org.justonce.payment.PaymentStore;
 import org.justonce.payment.receipt.OrderReceipts.Allocation;
 import org.justonce.payment.receipt.OrderReceipts.UnmatchedReversal;
 import org.justonce.payment.reversal.PaymentReversalStore;
-import org.justonce.platform.Database;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.NodeSingleton;
-import org.justonce.platform.SqlQuery;
+import org.justonce.sql.Database;
+import org.justonce.sql.Identifiers;
 
 /**
  * Loads and locks receipts, in a fixed number of queries however many parts they have.

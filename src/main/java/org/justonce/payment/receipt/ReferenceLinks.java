@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.justonce.application.json.Nfc;
+import org.justonce.dialect.SqlChange;
+import org.justonce.node.json.Nfc;
 import org.justonce.payment.Payment;
-import org.justonce.platform.Database;
-import org.justonce.platform.SqlChange;
+import org.justonce.sql.Database;
 
 /**
  * Finds the rows that are linked by provider reference instead of by id. Release 1.1.0 wrote only

@@ -9,12 +9,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
-import org.justonce.application.AmountFormat;
-import org.justonce.application.Refusal;
+import org.justonce.business.AmountFormat;
+import org.justonce.business.Refusal;
 import org.justonce.payment.PaymentProblem;
 import org.justonce.payment.receipt.ReceiptPart.Use;
 import org.justonce.payment.reversal.PaymentReversalFact.State;
-import org.justonce.platform.Identifiers;
+import org.justonce.sql.Identifiers;
 
 /**
  * Decides which parts of a receipt a refund or dispute takes its money from.

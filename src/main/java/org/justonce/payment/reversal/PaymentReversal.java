@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.justonce.payment.PaymentFact;
 import org.justonce.payment.reversal.PaymentReversalFact.Kind;
 import org.justonce.payment.reversal.PaymentReversalFact.State;
-import org.justonce.platform.Sha256;
+import org.justonce.text.Sha256;
 
 /** A booked refund or dispute of a payment. */
 @Entity

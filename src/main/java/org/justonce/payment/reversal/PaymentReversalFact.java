@@ -1,6 +1,6 @@
 package org.justonce.payment.reversal;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonObjectBuilder;
 import jakarta.validation.constraints.NotNull;
@@ -8,12 +8,12 @@ import jakarta.validation.constraints.Size;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Optional;
-import org.justonce.application.json.Nfc;
-import org.justonce.application.json.NullableText;
-import org.justonce.application.json.RequestDocument;
+import org.justonce.node.json.Nfc;
+import org.justonce.node.json.NullableText;
+import org.justonce.node.json.RequestDocument;
 import org.justonce.payment.PaymentFact;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.StoredText;
+import org.justonce.sql.Identifiers;
+import org.justonce.text.StoredText;
 
 /**
  * A provider's report of a refund or dispute, identified by provider, kind and reference.

@@ -7,13 +7,13 @@ import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.justonce.application.json.Nfc;
+import org.justonce.container.NodeSingleton;
+import org.justonce.node.json.Nfc;
 import org.justonce.payment.PaymentFact;
 import org.justonce.payment.reversal.PaymentReversalFact.Kind;
-import org.justonce.platform.Database;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.LayersUnit;
-import org.justonce.platform.NodeSingleton;
+import org.justonce.sql.Database;
+import org.justonce.sql.Identifiers;
+import org.justonce.sql.LayersUnit;
 
 /** Stores providers' reports of refunds and disputes. All methods join the caller's transaction. */
 @NodeSingleton

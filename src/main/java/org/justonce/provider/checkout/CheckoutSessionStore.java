@@ -7,19 +7,19 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.justonce.application.TenantScope;
-import org.justonce.application.json.Nfc;
+import org.justonce.business.TenantScope;
+import org.justonce.node.json.Nfc;
 import org.justonce.order.HistoryNote;
 import org.justonce.order.OrderService;
 import org.justonce.order.ProviderWait;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.PaymentFact;
 import org.justonce.payment.receipt.OrderBalance;
-import org.justonce.platform.Database;
-import org.justonce.platform.StoredInstant;
 import org.justonce.provider.PaymentEvent;
 import org.justonce.provider.ProviderLookups.PaymentState;
 import org.justonce.provider.ProviderPayment;
+import org.justonce.sql.Database;
+import org.justonce.sql.StoredInstant;
 
 /**
  * Tracks checkout sessions, which are the payment pages that providers host. A page is polled while

@@ -8,7 +8,7 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
-import org.justonce.platform.FieldErrorCode;
+import org.justonce.text.FieldErrorCode;
 
 /** Requires a string to be a language tag, such as {@code de-AT}. Source: RFC 5646. */
 @FieldErrorCode("form")

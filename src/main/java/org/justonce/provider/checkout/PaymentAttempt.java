@@ -8,7 +8,7 @@ import jakarta.persistence.Table;
 import java.io.Serializable;
 import java.time.Instant;
 import java.util.Objects;
-import org.justonce.application.json.Nfc;
+import org.justonce.node.json.Nfc;
 
 /** An attempt to collect an order's payment at a provider, with its own idempotency key. */
 @Entity

@@ -1,10 +1,10 @@
 package org.justonce.provider.checkout;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonObject;
 import java.time.Instant;
-import org.justonce.application.json.NullableText;
+import org.justonce.node.json.NullableText;
 
 /**
  * An attempt to pay an order at a provider, as the admin API and the console show it.

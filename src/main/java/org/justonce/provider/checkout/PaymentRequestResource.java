@@ -13,19 +13,19 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
-import org.justonce.application.Refusal;
-import org.justonce.application.json.RequestDocument;
+import org.justonce.business.Refusal;
 import org.justonce.idempotency.Idempotent;
+import org.justonce.node.json.RequestDocument;
 import org.justonce.order.api.OfOrder;
 import org.justonce.order.api.Refusals;
 import org.justonce.outbound.OutboundSwitch;
 import org.justonce.payment.ProviderTenants;
 import org.justonce.platform.CallerTenant;
-import org.justonce.platform.Identifiers;
 import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.PaymentProviders;
 import org.justonce.provider.ProviderProblem;
 import org.justonce.security.Roles;
+import org.justonce.sql.Identifiers;
 
 /** Asks a provider to take the payment of an order. */
 @Path("/v1/orders/{id}/payment-requests")

@@ -2,15 +2,15 @@ package org.justonce.provider.checkout;
 
 import jakarta.inject.Inject;
 import java.time.Duration;
-import org.justonce.platform.NodeSingleton;
+import org.justonce.container.NodeSingleton;
 import org.justonce.platform.ProblemException;
-import org.justonce.platform.StoredInstant;
 import org.justonce.provider.CheckoutRequest;
 import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.ProviderAccountStore;
 import org.justonce.provider.ProviderOutcome;
 import org.justonce.provider.ProviderPayment;
 import org.justonce.provider.RejectedByProviderException;
+import org.justonce.sql.StoredInstant;
 
 /** Opens payments: asks a provider for a hosted checkout page on which the customer pays. */
 @NodeSingleton

@@ -1,6 +1,6 @@
 package org.justonce.provider.checkout;
 
-import org.justonce.application.Refusal;
+import org.justonce.business.Refusal;
 import org.justonce.order.DueResult;
 import org.justonce.provider.ProviderPayment;
 

@@ -9,10 +9,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.justonce.order.ProviderWait;
-import org.justonce.platform.Database;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.StoredInstant;
 import org.justonce.provider.ProviderPayment;
+import org.justonce.sql.Database;
+import org.justonce.sql.Identifiers;
+import org.justonce.sql.StoredInstant;
 
 /**
  * Stores payment attempts, and their open payments (providers' checkout sessions). All methods join

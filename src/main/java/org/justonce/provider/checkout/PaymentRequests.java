@@ -5,8 +5,8 @@ import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import java.util.List;
 import java.util.Optional;
-import org.justonce.application.Refusal;
-import org.justonce.application.TenantScope;
+import org.justonce.business.Refusal;
+import org.justonce.business.TenantScope;
 import org.justonce.order.DueResult;
 import org.justonce.order.HistoryNote;
 import org.justonce.order.OrderProblem;
@@ -14,10 +14,10 @@ import org.justonce.order.OrderService;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.PaymentProblem;
 import org.justonce.platform.ProblemException;
-import org.justonce.platform.StoredInstant;
 import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.ProviderPayment;
 import org.justonce.provider.ProviderProblem;
+import org.justonce.sql.StoredInstant;
 
 /**
  * Begins and ends payment attempts. An order has at most one open payment (checkout session) per

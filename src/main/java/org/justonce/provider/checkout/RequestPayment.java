@@ -1,20 +1,20 @@
 package org.justonce.provider.checkout;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonObjectBuilder;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.util.List;
-import org.justonce.application.json.RequestDocument;
+import org.justonce.node.json.RequestDocument;
 import org.justonce.order.DueResult;
 import org.justonce.payment.ProviderName;
 import org.justonce.platform.FieldError;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
-import org.justonce.platform.StoredText;
 import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.WebAddress;
+import org.justonce.text.StoredText;
 
 /**
  * The command to create a provider's hosted checkout page, on which the customer pays an order.

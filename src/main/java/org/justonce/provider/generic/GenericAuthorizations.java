@@ -1,13 +1,13 @@
 package org.justonce.provider.generic;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
-import org.justonce.application.json.RequestDocument;
+import org.justonce.node.json.RequestDocument;
 import org.justonce.payment.hold.AuthorizationSnapshot;
 import org.justonce.provider.PaymentEventReader;
 import org.justonce.provider.ProviderAuthorizations;

@@ -1,6 +1,6 @@
 package org.justonce.provider.generic;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonObjectBuilder;
 import java.io.IOException;
@@ -11,9 +11,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
-import org.justonce.application.json.NullableText;
-import org.justonce.application.json.RequestDocument;
-import org.justonce.application.json.TimestampField;
+import org.justonce.node.json.NullableText;
+import org.justonce.node.json.RequestDocument;
+import org.justonce.node.json.TimestampField;
 import org.justonce.outbound.OutboundRequest;
 import org.justonce.outbound.OutboundResponse;
 import org.justonce.payment.hold.AuthorizationSnapshot;

@@ -1,6 +1,6 @@
 package org.justonce.provider.generic;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -16,12 +16,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
-import org.justonce.application.LoopbackListeners;
-import org.justonce.application.json.NullableText;
+import org.justonce.log.CallContext;
+import org.justonce.node.LoopbackListeners;
+import org.justonce.node.json.NullableText;
 import org.justonce.outbound.OutboundRequest;
 import org.justonce.outbound.OutboundResponse;
-import org.justonce.platform.CallContext;
-import org.justonce.platform.StoredInstant;
 import org.justonce.provider.CheckoutRequest;
 import org.justonce.provider.ProviderAuthorizations;
 import org.justonce.provider.ProviderEventStore.Reason;
@@ -35,6 +34,7 @@ import org.justonce.provider.ProviderStatusException;
 import org.justonce.provider.RejectedByProviderException;
 import org.justonce.provider.WebhookResult;
 import org.justonce.refund.RefundRequest;
+import org.justonce.sql.StoredInstant;
 
 /**
  * The adapter for Justonce's own (generic) protocol, which payment providers implement directly or

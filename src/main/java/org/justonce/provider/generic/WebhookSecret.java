@@ -4,7 +4,7 @@ import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.List;
 import javax.crypto.spec.SecretKeySpec;
-import org.justonce.application.WebhookSignature;
+import org.justonce.node.http.WebhookSignature;
 import org.justonce.provider.ProviderSettings;
 
 /**

@@ -4,19 +4,19 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import org.justonce.container.NodeSingleton;
 import org.justonce.order.AuthorizationService;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.PaymentFact;
 import org.justonce.payment.hold.AuthorizationFact;
 import org.justonce.payment.hold.AuthorizationStatus;
 import org.justonce.payment.reversal.PaymentReversalFact;
-import org.justonce.platform.Database;
-import org.justonce.platform.NodeSingleton;
 import org.justonce.provider.PaymentEvent;
 import org.justonce.provider.PaymentEventReader;
 import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.PaymentProviders;
 import org.justonce.provider.checkout.CheckoutSessionStore;
+import org.justonce.sql.Database;
 
 /** Applies providers' events to card authorization holds, in the caller's transaction. */
 @NodeSingleton

@@ -1,12 +1,12 @@
 package org.justonce.provider.inbound;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.util.Optional;
-import org.justonce.application.Refusal;
-import org.justonce.application.json.NullableText;
+import org.justonce.business.Refusal;
+import org.justonce.node.json.NullableText;
 import org.justonce.order.PaymentResult;
 import org.justonce.payment.Payment;
 

@@ -9,15 +9,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.justonce.application.job.JobSchedule;
+import org.justonce.dialect.SqlQuery;
+import org.justonce.node.job.JobSchedule;
 import org.justonce.order.id.OrderIds;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Door;
-import org.justonce.platform.Database;
-import org.justonce.platform.SqlQuery;
-import org.justonce.platform.StoredInstant;
 import org.justonce.provider.PaymentEvent;
 import org.justonce.provider.PaymentEventReader;
+import org.justonce.sql.Database;
+import org.justonce.sql.StoredInstant;
 
 /**
  * Applies the reports of holds that were ignored because a restore had lost their order, once the

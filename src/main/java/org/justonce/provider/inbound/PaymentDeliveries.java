@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.justonce.application.BusinessTime;
-import org.justonce.application.TenantScope;
+import org.justonce.business.BusinessTime;
+import org.justonce.business.TenantScope;
 import org.justonce.messaging.Delivery;
 import org.justonce.messaging.Inbox;
 import org.justonce.order.HistoryNote;
@@ -19,8 +19,6 @@ import org.justonce.payment.Arrival;
 import org.justonce.payment.Door;
 import org.justonce.payment.PaymentFact;
 import org.justonce.payment.reversal.PaymentReversalFact;
-import org.justonce.platform.Sha256;
-import org.justonce.platform.StoredInstant;
 import org.justonce.provider.PaymentEvent;
 import org.justonce.provider.PaymentEventReader;
 import org.justonce.provider.PaymentProvider;
@@ -31,6 +29,8 @@ import org.justonce.provider.WebhookResult;
 import org.justonce.provider.checkout.CheckoutSessionStore;
 import org.justonce.provider.checkout.PaymentRequests;
 import org.justonce.refund.booking.PaymentReversalService;
+import org.justonce.sql.StoredInstant;
+import org.justonce.text.Sha256;
 
 /** Applies each payment provider's event once, whether it came by webhook, queue or lookup. */
 @ApplicationScoped

@@ -7,9 +7,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
-import org.justonce.application.job.JobSchedule;
-import org.justonce.platform.MeasuredPurge;
-import org.justonce.platform.PurgeRule;
+import org.justonce.background.MeasuredPurge;
+import org.justonce.dialect.PurgeRule;
+import org.justonce.node.job.JobSchedule;
 import org.justonce.provider.ProviderEventCounts;
 import org.justonce.provider.ProviderEventStore;
 

@@ -4,19 +4,19 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
 import org.justonce.accounting.journal.Journal;
+import org.justonce.container.NodeSingleton;
 import org.justonce.order.UnappliedPayments;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.PaymentFact;
 import org.justonce.payment.hold.AuthorizationStore;
 import org.justonce.payment.reversal.PaymentReversalFact;
 import org.justonce.payment.reversal.PaymentReversalStore;
-import org.justonce.platform.Database;
-import org.justonce.platform.NodeSingleton;
 import org.justonce.provider.PaymentEvent;
 import org.justonce.provider.PaymentEventReader;
 import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.PaymentProviders;
 import org.justonce.provider.ProviderAccountStore;
+import org.justonce.sql.Database;
 
 /**
  * Decides who owns an event when other applications, or several configured providers, share one

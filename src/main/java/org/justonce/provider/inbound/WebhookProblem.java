@@ -4,10 +4,10 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
-import org.justonce.platform.AnswerException;
 import org.justonce.platform.Problem;
-import org.justonce.platform.ProblemCatalog;
 import org.justonce.platform.ProblemType;
+import org.justonce.problem.AnswerException;
+import org.justonce.problem.ProblemCatalog;
 
 /** Why a provider's callback is refused. */
 public enum WebhookProblem implements ProblemType {

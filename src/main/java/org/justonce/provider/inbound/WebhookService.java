@@ -7,22 +7,22 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
-import org.justonce.application.Configured;
+import org.justonce.log.CallContext;
 import org.justonce.messaging.Delivery;
-import org.justonce.messaging.MessageFailures;
 import org.justonce.messaging.MessageIdReusedException;
 import org.justonce.messaging.MessagingProblem;
-import org.justonce.platform.AnswerException;
-import org.justonce.platform.CallContext;
-import org.justonce.platform.CommonProblem;
-import org.justonce.platform.FairQueue;
+import org.justonce.messaging.inbox.MessageFailures;
+import org.justonce.node.Configured;
 import org.justonce.platform.ProblemException;
+import org.justonce.problem.AnswerException;
+import org.justonce.problem.CommonProblem;
 import org.justonce.provider.PaymentEventReader;
 import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.PaymentProviders;
 import org.justonce.provider.ProviderEventStore;
 import org.justonce.provider.WebhookResult;
 import org.justonce.setting.Setting;
+import org.justonce.throttle.FairQueue;
 
 /**
  * Takes the callbacks of payment providers. Nothing is asked of the database for one that is not

@@ -8,12 +8,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.justonce.container.NodeSingleton;
 import org.justonce.order.CaptureService;
 import org.justonce.order.ReleaseService;
 import org.justonce.payment.hold.AuthorizationSnapshot;
 import org.justonce.payment.hold.AuthorizationStatus;
-import org.justonce.platform.NodeSingleton;
-import org.justonce.platform.StoredInstant;
 import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.ProviderLookups;
 import org.justonce.provider.ProviderLookups.PaymentState;
@@ -23,6 +22,7 @@ import org.justonce.provider.WebhookResult;
 import org.justonce.provider.inbound.ProviderEventReceiver;
 import org.justonce.recovery.Recoveries;
 import org.justonce.recovery.Recovery;
+import org.justonce.sql.StoredInstant;
 
 /**
  * Makes one attempt to process an order's authorization holds: looks them up, then captures or

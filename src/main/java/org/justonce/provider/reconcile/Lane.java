@@ -4,8 +4,8 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
-import org.justonce.platform.CallContext;
-import org.justonce.platform.Log;
+import org.justonce.log.CallContext;
+import org.justonce.log.Log;
 
 /**
  * The worker threads of one provider on this node, so that no provider waits for another. At most

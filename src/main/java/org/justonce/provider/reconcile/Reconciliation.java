@@ -3,10 +3,9 @@ package org.justonce.provider.reconcile;
 import jakarta.inject.Inject;
 import java.time.Instant;
 import java.util.Optional;
-import org.justonce.platform.CallContext;
-import org.justonce.platform.Log;
-import org.justonce.platform.NodeSingleton;
-import org.justonce.platform.StoredInstant;
+import org.justonce.container.NodeSingleton;
+import org.justonce.log.CallContext;
+import org.justonce.log.Log;
 import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.PaymentProviders;
 import org.justonce.provider.ProviderAccountStore;
@@ -14,6 +13,7 @@ import org.justonce.provider.ProviderLookups;
 import org.justonce.provider.ProviderOutcome;
 import org.justonce.provider.ProviderOutcome.Cause;
 import org.justonce.provider.inbound.ProviderEventReceiver;
+import org.justonce.sql.StoredInstant;
 
 /**
  * Processes the work items of a provider's queue, its {@link Lane}: sends refunds, captures and

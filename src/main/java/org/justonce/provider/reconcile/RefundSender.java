@@ -4,11 +4,10 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.justonce.container.NodeSingleton;
+import org.justonce.log.CallContext;
+import org.justonce.log.Log;
 import org.justonce.payment.reversal.PaymentReversalFact;
-import org.justonce.platform.CallContext;
-import org.justonce.platform.Log;
-import org.justonce.platform.NodeSingleton;
-import org.justonce.platform.StoredInstant;
 import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.ProviderOutcome;
 import org.justonce.provider.ProviderRefund;
@@ -16,6 +15,7 @@ import org.justonce.recovery.Recoveries;
 import org.justonce.recovery.Recovery;
 import org.justonce.refund.RefundRequest;
 import org.justonce.refund.booking.RefundOutcomeService;
+import org.justonce.sql.StoredInstant;
 
 /**
  * Makes one attempt to send a refund. Its idempotency key never changes, because a failed call may

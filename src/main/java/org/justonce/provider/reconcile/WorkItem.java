@@ -2,7 +2,7 @@ package org.justonce.provider.reconcile;
 
 import java.time.Duration;
 import java.time.Instant;
-import org.justonce.platform.StoredInstant;
+import org.justonce.sql.StoredInstant;
 
 /**
  * A unit of background work at a provider.

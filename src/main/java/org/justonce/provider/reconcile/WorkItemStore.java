@@ -10,13 +10,13 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.justonce.platform.Database;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.Log;
-import org.justonce.platform.SqlQuery;
-import org.justonce.platform.StoredInstant;
+import org.justonce.dialect.SqlQuery;
+import org.justonce.log.Log;
 import org.justonce.provider.Backoff;
 import org.justonce.setting.Setting;
+import org.justonce.sql.Database;
+import org.justonce.sql.Identifiers;
+import org.justonce.sql.StoredInstant;
 
 /**
  * The queue of provider work that all nodes share. Each item has its own claim, attempts and

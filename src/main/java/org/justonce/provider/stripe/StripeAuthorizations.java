@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import org.justonce.payment.hold.AuthorizationSnapshot;
-import org.justonce.platform.StrictJson;
 import org.justonce.provider.ProviderAuthorizations;
 import org.justonce.provider.ProviderSettings;
 import org.justonce.provider.RejectedByProviderException;
 import org.justonce.provider.WebhookResult;
+import org.justonce.text.StrictJson;
 
 /** Captures and cancels payment intents. Source: Stripe, "Place a hold on a payment method". */
 record StripeAuthorizations(StripeClient client, ProviderSettings provider)

@@ -1,11 +1,11 @@
 package org.justonce.provider.stripe;
 
-import static org.justonce.platform.SharedJson.JSON;
 import static org.justonce.provider.stripe.StripeFields.hasExpired;
 import static org.justonce.provider.stripe.StripeFields.isExpiredHoldRelease;
 import static org.justonce.provider.stripe.StripeFields.object;
 import static org.justonce.provider.stripe.StripeFields.text;
 import static org.justonce.provider.stripe.StripeFields.time;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonNumber;
 import jakarta.json.JsonObject;
@@ -20,13 +20,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.justonce.messaging.Delivery;
 import org.justonce.payment.reversal.PaymentReversalFact;
-import org.justonce.platform.Sha256;
-import org.justonce.platform.StoredText;
-import org.justonce.platform.StrictJson;
 import org.justonce.provider.MovementTime;
 import org.justonce.provider.PaymentEventReader;
 import org.justonce.provider.ProviderSettings;
 import org.justonce.provider.WebhookResult;
+import org.justonce.text.Sha256;
+import org.justonce.text.StoredText;
+import org.justonce.text.StrictJson;
 
 /**
  * Translates Stripe's events into provider-neutral events. Deliveries of one event differ in their

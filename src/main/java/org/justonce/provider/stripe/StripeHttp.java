@@ -18,12 +18,12 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeoutException;
 import org.justonce.outbound.OutboundRequest;
 import org.justonce.outbound.OutboundResponse;
-import org.justonce.platform.StrictJson;
 import org.justonce.provider.ProviderHttp;
 import org.justonce.provider.ProviderSettings;
 import org.justonce.provider.ProviderSettings.OpenOn;
 import org.justonce.provider.ProviderStatusException;
 import org.justonce.provider.RejectedByProviderException;
+import org.justonce.text.StrictJson;
 
 /** The HTTP client for Stripe's library, which sends through {@link ProviderHttp}. */
 final class StripeHttp extends HttpClient {

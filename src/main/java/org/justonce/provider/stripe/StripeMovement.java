@@ -9,11 +9,11 @@ import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
-import org.justonce.application.BusinessTime;
+import org.justonce.business.BusinessTime;
 import org.justonce.payment.reversal.PaymentReversalFact.Change;
-import org.justonce.platform.StoredInstant;
 import org.justonce.provider.MovementTime;
 import org.justonce.provider.ProviderHttp;
+import org.justonce.sql.StoredInstant;
 
 /**
  * Finds when money moved at Stripe, whose reports go by the time of each balance transaction. That

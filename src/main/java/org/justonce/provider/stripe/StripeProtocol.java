@@ -24,7 +24,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.justonce.payment.reversal.RefundStatus;
-import org.justonce.platform.StoredInstant;
 import org.justonce.provider.CheckoutRequest;
 import org.justonce.provider.PaymentEventReader;
 import org.justonce.provider.ProviderAccountStore;
@@ -39,6 +38,7 @@ import org.justonce.provider.ProviderSettings;
 import org.justonce.provider.ProviderStatusException;
 import org.justonce.provider.WebhookResult;
 import org.justonce.refund.RefundRequest;
+import org.justonce.sql.StoredInstant;
 
 /**
  * The adapter for Stripe. A payment request opens a Checkout Session, a page at Stripe where the

@@ -7,9 +7,9 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
-import org.justonce.platform.StrictJson;
 import org.justonce.provider.ProviderHttp;
 import org.justonce.provider.RejectedByProviderException;
+import org.justonce.text.StrictJson;
 
 /** Reads Stripe's objects and paginated lists as raw JSON, the form that webhooks also have. */
 record StripeReader(StripeClient client) {

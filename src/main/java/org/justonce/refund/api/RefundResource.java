@@ -1,6 +1,6 @@
 package org.justonce.refund.api;
 
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.RequestScoped;
@@ -21,16 +21,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.justonce.application.TenantScope;
-import org.justonce.application.json.RequestDocument;
+import org.justonce.business.TenantScope;
+import org.justonce.http.KeyHeader;
 import org.justonce.idempotency.Idempotent;
+import org.justonce.node.json.RequestDocument;
 import org.justonce.order.api.OfOrder;
 import org.justonce.order.api.Refusals;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.reversal.RefundStatus;
 import org.justonce.platform.CallerTenant;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.KeyHeader;
 import org.justonce.refund.Refund;
 import org.justonce.refund.RefundKey;
 import org.justonce.refund.RefundOrder;
@@ -43,6 +42,7 @@ import org.justonce.security.AuditTrail;
 import org.justonce.security.AuditedMoney;
 import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
+import org.justonce.sql.Identifiers;
 
 /** The REST resource by which a tenant requests and lists the refunds of an order. */
 @Path("/v1/orders/{id}/refunds")

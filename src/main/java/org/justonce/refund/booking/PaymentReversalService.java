@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import org.justonce.container.NodeSingleton;
 import org.justonce.order.HistoryNote;
 import org.justonce.order.Order;
 import org.justonce.order.OrderHistory;
@@ -31,11 +32,10 @@ import org.justonce.payment.reversal.PaymentReversal;
 import org.justonce.payment.reversal.PaymentReversalFact;
 import org.justonce.payment.reversal.PaymentReversalFact.Change;
 import org.justonce.payment.reversal.PaymentReversalStore;
-import org.justonce.platform.Database;
-import org.justonce.platform.NodeSingleton;
-import org.justonce.platform.StoredInstant;
 import org.justonce.refund.Refund;
 import org.justonce.refund.RefundStore;
+import org.justonce.sql.Database;
+import org.justonce.sql.StoredInstant;
 
 /**
  * Books the refunds and disputes ("reversals") that providers report. They do not change the

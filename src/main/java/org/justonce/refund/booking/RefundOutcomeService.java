@@ -4,6 +4,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import java.util.Optional;
+import org.justonce.log.Log;
 import org.justonce.order.OrderProblem;
 import org.justonce.order.OrderStore;
 import org.justonce.payment.Arrival;
@@ -17,13 +18,12 @@ import org.justonce.payment.reversal.PaymentReversal;
 import org.justonce.payment.reversal.PaymentReversalFact.Change;
 import org.justonce.payment.reversal.PaymentReversalStore;
 import org.justonce.payment.reversal.RefundStatus;
-import org.justonce.platform.Database;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.Log;
-import org.justonce.platform.StoredInstant;
 import org.justonce.refund.Refund;
 import org.justonce.refund.RefundRequest;
 import org.justonce.refund.RefundStore;
+import org.justonce.sql.Database;
+import org.justonce.sql.Identifiers;
+import org.justonce.sql.StoredInstant;
 
 /**
  * Decides whether a refund may be sent, and records its result. A refund is retried until the

@@ -4,8 +4,8 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Objects;
 import java.util.Optional;
-import org.justonce.application.AmountFormat;
-import org.justonce.application.Refusal;
+import org.justonce.business.AmountFormat;
+import org.justonce.business.Refusal;
 import org.justonce.order.OrderProblem;
 import org.justonce.order.OrderStore;
 import org.justonce.order.ReceiptBookkeeper.Report;
@@ -22,11 +22,11 @@ import org.justonce.payment.reversal.PaymentReversalFact;
 import org.justonce.payment.reversal.PaymentReversalFact.Change;
 import org.justonce.payment.reversal.RefundStatus;
 import org.justonce.platform.ProblemException;
-import org.justonce.platform.StoredInstant;
 import org.justonce.refund.Refund;
 import org.justonce.refund.Refund.ReportedAs;
 import org.justonce.refund.RefundRecord;
 import org.justonce.refund.RefundResult;
+import org.justonce.sql.StoredInstant;
 
 /**
  * The plans for one operator's record of one refund, whose receipt is locked.

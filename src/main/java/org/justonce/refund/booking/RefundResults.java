@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.justonce.container.NodeSingleton;
 import org.justonce.order.Order;
 import org.justonce.order.OrderHistory;
 import org.justonce.order.OrderStore;
@@ -22,11 +23,10 @@ import org.justonce.payment.reversal.PaymentReversalFact;
 import org.justonce.payment.reversal.PaymentReversalFact.Change;
 import org.justonce.payment.reversal.PaymentReversalStore;
 import org.justonce.payment.reversal.RefundStatus;
-import org.justonce.platform.Database;
-import org.justonce.platform.NodeSingleton;
-import org.justonce.platform.StoredInstant;
 import org.justonce.refund.Refund;
 import org.justonce.refund.RefundStore;
+import org.justonce.sql.Database;
+import org.justonce.sql.StoredInstant;
 
 /** The steps that book a requested refund's result, whoever tells it. Transaction: the caller's. */
 @NodeSingleton

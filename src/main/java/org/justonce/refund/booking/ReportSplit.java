@@ -11,7 +11,7 @@ import org.justonce.payment.receipt.Reversal;
 import org.justonce.payment.receipt.ReversalAssignment;
 import org.justonce.payment.reversal.PaymentReversal;
 import org.justonce.payment.reversal.PaymentReversalFact;
-import org.justonce.platform.StoredInstant;
+import org.justonce.sql.StoredInstant;
 
 /**
  * Divides a provider's refund that has carried several refunds, such as one bank transfer for two

@@ -7,13 +7,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.justonce.order.plan.Plan;
 import org.justonce.platform.ProblemException;
-import org.justonce.platform.Sha256;
 import org.justonce.refund.Refund;
 import org.justonce.refund.RefundKey;
 import org.justonce.refund.RefundOrder;
 import org.justonce.refund.RefundResult;
 import org.justonce.refund.RefundStore;
 import org.justonce.refund.RefundStore.KeyUse;
+import org.justonce.text.Sha256;
 
 /**
  * A refund request with a key, which makes one refund however late it is retried.

@@ -13,14 +13,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.justonce.application.AmountFormat;
-import org.justonce.application.Refusal;
-import org.justonce.application.TenantScope;
-import org.justonce.application.paging.TimeSlice;
+import org.justonce.business.AmountFormat;
+import org.justonce.business.Refusal;
+import org.justonce.business.TenantScope;
 import org.justonce.catalogue.Catalogue;
 import org.justonce.catalogue.MoveStock;
 import org.justonce.catalogue.MovementResult;
 import org.justonce.idempotency.IdempotencyProblem;
+import org.justonce.metrics.Outcome;
+import org.justonce.node.paging.TimeSlice;
 import org.justonce.order.DuplicateRequest;
 import org.justonce.order.HistoryNote;
 import org.justonce.order.Order;
@@ -45,8 +46,6 @@ import org.justonce.payment.receipt.ReceiptStore;
 import org.justonce.payment.receipt.Refundable;
 import org.justonce.payment.receipt.ReportedRefund;
 import org.justonce.payment.reversal.RefundStatus;
-import org.justonce.platform.Database;
-import org.justonce.platform.Outcome;
 import org.justonce.platform.ProblemException;
 import org.justonce.refund.Refund;
 import org.justonce.refund.RefundKey;
@@ -56,6 +55,7 @@ import org.justonce.refund.RefundResult;
 import org.justonce.refund.RefundStore;
 import org.justonce.refund.RefundView;
 import org.justonce.refund.booking.RefundOutcomeService;
+import org.justonce.sql.Database;
 
 /**
  * Refunds paid orders. A refund is recorded in the caller's transaction; {@link

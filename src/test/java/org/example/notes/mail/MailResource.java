@@ -12,11 +12,11 @@ import java.time.Instant;
 import org.justonce.messaging.Delivery;
 import org.justonce.messaging.EventFilter;
 import org.justonce.messaging.Inbox;
-import org.justonce.messaging.MessageFailures;
 import org.justonce.messaging.MessageFilter;
 import org.justonce.messaging.MessageQueries;
 import org.justonce.messaging.Outbox;
 import org.justonce.messaging.OutboxEvents;
+import org.justonce.messaging.inbox.MessageFailures;
 
 /** Processes each message ("letter") once through the inbox, and appends an outbox event. */
 @Path("mail/{id}")

@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import org.justonce.accounting.report.ReportPeriod;
-import org.justonce.application.BusinessTime;
-import org.justonce.application.TenantScope;
+import org.justonce.business.BusinessTime;
+import org.justonce.business.TenantScope;
 import org.justonce.platform.ProblemException;
 import org.justonce.provider.reconcile.TestedShop;
 

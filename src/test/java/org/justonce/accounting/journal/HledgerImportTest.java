@@ -13,11 +13,11 @@ import java.util.Locale;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.justonce.admin.JournalExport;
-import org.justonce.application.TenantScope;
+import org.justonce.business.TenantScope;
 import org.justonce.correction.Correction;
 import org.justonce.order.TestedOrders;
-import org.justonce.platform.StoredInstant;
 import org.justonce.spreadsheet.TableFormat;
+import org.justonce.sql.StoredInstant;
 
 /** Imports an exported journal into hledger, with the manual's rules file. */
 @Tag("landing")

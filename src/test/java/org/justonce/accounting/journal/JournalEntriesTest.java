@@ -17,7 +17,7 @@ import org.justonce.accounting.report.DailyTotals;
 import org.justonce.accounting.report.ReconciliationReport;
 import org.justonce.accounting.report.ReportColumn;
 import org.justonce.admin.MarkOrderPaid;
-import org.justonce.application.TenantScope;
+import org.justonce.business.TenantScope;
 import org.justonce.correction.Correction;
 import org.justonce.correction.PaymentShare;
 import org.justonce.order.TestedOrders;
@@ -26,8 +26,8 @@ import org.justonce.payment.Arrival;
 import org.justonce.payment.PaymentFact;
 import org.justonce.payment.ResolutionAction;
 import org.justonce.payment.reversal.PaymentReversalFact;
-import org.justonce.platform.StoredInstant;
 import org.justonce.refund.booking.PaymentReversalResult;
+import org.justonce.sql.StoredInstant;
 
 /** Which entries each change of money writes, and that it leaves earlier days alone. */
 class JournalEntriesTest extends JournalFixture {

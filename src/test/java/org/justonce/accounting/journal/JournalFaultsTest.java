@@ -7,9 +7,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import org.junit.jupiter.api.Test;
-import org.justonce.application.BusinessTime;
+import org.justonce.business.BusinessTime;
 import org.justonce.platform.ProblemException;
-import org.justonce.platform.StoredInstant;
+import org.justonce.sql.StoredInstant;
 
 /** What the journal does when it cannot post, and when clocks are wrong. */
 class JournalFaultsTest extends JournalFixture {

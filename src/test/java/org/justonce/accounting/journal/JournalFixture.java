@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.justonce.accounting.report.ReportPeriod;
-import org.justonce.application.BusinessTime;
-import org.justonce.application.TenantScope;
+import org.justonce.business.BusinessTime;
+import org.justonce.business.TenantScope;
 import org.justonce.order.MoneyFixture;
-import org.justonce.platform.StoredInstant;
+import org.justonce.sql.StoredInstant;
 
 /** The base of tests that read the journal. Each begins at noon, so that no day ends by chance. */
 abstract class JournalFixture extends MoneyFixture {

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.justonce.accounting.report.ReportPeriod;
-import org.justonce.application.BusinessTime;
+import org.justonce.business.BusinessTime;
 import org.justonce.correction.Correction;
 import org.justonce.payment.AmountRule;
 import org.justonce.platform.ProblemException;

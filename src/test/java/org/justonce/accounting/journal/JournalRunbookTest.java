@@ -3,11 +3,11 @@ package org.justonce.accounting.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
-import org.justonce.application.BusinessTime;
-import org.justonce.application.TenantScope;
+import org.justonce.business.BusinessTime;
+import org.justonce.business.TenantScope;
+import org.justonce.fixture.OnPostgres;
 import org.justonce.it.rig.HardenedDatabase;
-import org.justonce.platform.OnPostgres;
-import org.justonce.platform.StoredInstant;
+import org.justonce.sql.StoredInstant;
 
 /** Runs the manual's SQL for an open day that lies ahead, which is written for PostgreSQL. */
 @OnPostgres

@@ -6,10 +6,10 @@ import java.time.LocalDate;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.justonce.platform.Database;
-import org.justonce.platform.OnPostgres;
-import org.justonce.platform.SqlQuery;
-import org.justonce.platform.TestDatabase;
+import org.justonce.dialect.SqlQuery;
+import org.justonce.fixture.OnPostgres;
+import org.justonce.fixture.TestDatabase;
+import org.justonce.sql.Database;
 
 /** Tests the statement timeout of the daily report's consistency check on PostgreSQL. */
 @OnPostgres

@@ -6,10 +6,10 @@ import java.time.LocalDate;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.justonce.application.TenantScope;
-import org.justonce.platform.Database;
-import org.justonce.platform.OnEachDatabase;
-import org.justonce.platform.TestDatabase;
+import org.justonce.business.TenantScope;
+import org.justonce.fixture.OnEachDatabase;
+import org.justonce.fixture.TestDatabase;
+import org.justonce.sql.Database;
 
 /** Tests the check that compares the daily report's sums with the orders' balances. */
 @OnEachDatabase

@@ -13,14 +13,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.justonce.application.TenantScope;
-import org.justonce.application.paging.ListCursor;
+import org.justonce.business.TenantScope;
 import org.justonce.catalogue.Product;
+import org.justonce.fixture.OnEachDatabase;
+import org.justonce.fixture.TestDatabase;
+import org.justonce.node.paging.ListCursor;
 import org.justonce.order.TestedOrders;
 import org.justonce.payment.Decision;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.OnEachDatabase;
-import org.justonce.platform.TestDatabase;
+import org.justonce.sql.Identifiers;
 
 /** Tests on which day and in which column the reconciliation report counts each amount. */
 @OnEachDatabase

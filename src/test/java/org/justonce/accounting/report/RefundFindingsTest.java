@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.justonce.correction.Correction;
+import org.justonce.fixture.Transactions;
 import org.justonce.order.MoneyFixture;
 import org.justonce.payment.AmountRule;
 import org.justonce.payment.reversal.PaymentReversalFact.Change;
-import org.justonce.platform.Transactions;
 import org.justonce.refund.RefundRecord;
 
 /** Tests the money check's findings about orders whose payments were refunded. */

@@ -20,22 +20,22 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.admin.MarkOrderPaid;
 import org.justonce.admin.ResolvePayment;
+import org.justonce.fixture.Migrated;
+import org.justonce.fixture.OnEachDatabase;
+import org.justonce.fixture.OnEachDatabase.AfterDatabase;
+import org.justonce.fixture.OnEachDatabase.BeforeDatabase;
+import org.justonce.fixture.Rivals;
 import org.justonce.order.UngatedCommands;
 import org.justonce.payment.AmountRule;
 import org.justonce.payment.Decision;
 import org.justonce.payment.PaymentFact;
 import org.justonce.payment.ResolutionAction;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.Migrated;
-import org.justonce.platform.OnEachDatabase;
-import org.justonce.platform.OnEachDatabase.AfterDatabase;
-import org.justonce.platform.OnEachDatabase.BeforeDatabase;
-import org.justonce.platform.Rivals;
 import org.justonce.provider.generic.GenericAccount;
 import org.justonce.provider.reconcile.TestedShop;
 import org.justonce.refund.RefundOrder;
 import org.justonce.security.ApiClient;
 import org.justonce.security.Roles;
+import org.justonce.sql.Identifiers;
 import org.justonce.stripe.StripeApi.Fault;
 
 /** Tests which amount counts towards a 5.00 EUR approval threshold, for orders of 13.00 EUR. */

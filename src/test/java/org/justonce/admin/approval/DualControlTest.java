@@ -18,7 +18,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.justonce.admin.MarkOrderPaid;
 import org.justonce.admin.ResolvePayment;
-import org.justonce.application.TenantScope;
+import org.justonce.business.TenantScope;
+import org.justonce.fixture.OnEachDatabase;
+import org.justonce.fixture.OnEachDatabase.BeforeDatabase;
+import org.justonce.fixture.Rivals;
+import org.justonce.fixture.TestDatabase;
 import org.justonce.order.TestedOrders;
 import org.justonce.order.UngatedCommands;
 import org.justonce.payment.AmountRule;
@@ -27,17 +31,13 @@ import org.justonce.payment.Decision;
 import org.justonce.payment.Door;
 import org.justonce.payment.PaymentFact;
 import org.justonce.payment.ResolutionAction;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.OnEachDatabase;
-import org.justonce.platform.OnEachDatabase.BeforeDatabase;
 import org.justonce.platform.ProblemException;
-import org.justonce.platform.Rivals;
-import org.justonce.platform.TestDatabase;
 import org.justonce.provider.PaymentProviders;
 import org.justonce.provider.reconcile.OnDemandLookups;
 import org.justonce.refund.RefundOrder;
 import org.justonce.security.ApiClient;
 import org.justonce.security.Roles;
+import org.justonce.sql.Identifiers;
 
 /** Tests second-person approval above 5.00 EUR, on a 20.00 order that accepts partial payments. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

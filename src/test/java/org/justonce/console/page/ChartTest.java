@@ -1,7 +1,7 @@
 package org.justonce.console.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonReader;
 import java.io.StringReader;

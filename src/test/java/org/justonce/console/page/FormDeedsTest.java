@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.justonce.platform.Rivals;
+import org.justonce.fixture.Rivals;
 
 class FormDeedsTest {
 

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 @RequestScoped
 public class WaitingResource {
 
-  private static final String WAIT_LOOP_CLASS = "org.justonce.idempotency.Patience";
+  private static final String WAIT_LOOP_CLASS = "org.justonce.idempotency.admission.Patience";
 
   @GET
   public String count() {

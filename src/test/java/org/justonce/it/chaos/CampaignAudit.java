@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.justonce.it.rig.JdbcRows;
-import org.justonce.it.rig.Rows;
+import org.justonce.fixture.JdbcRows;
+import org.justonce.fixture.Rows;
 
 /**
  * Whether what is in the database, what the subscriber has received and what clients were answered

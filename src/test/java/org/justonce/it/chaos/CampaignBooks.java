@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import org.justonce.it.rig.Rows;
+import org.justonce.fixture.Rows;
 import org.justonce.it.rig.Settlement;
 
 /** What the clients of a campaign have asked, told and been answered. */

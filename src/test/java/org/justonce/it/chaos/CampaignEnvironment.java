@@ -2,12 +2,12 @@ package org.justonce.it.chaos;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.justonce.fixture.Rows;
 import org.justonce.it.rig.BrokerWatch;
 import org.justonce.it.rig.EventSubscription;
 import org.justonce.it.rig.Metrics;
 import org.justonce.it.rig.PaymentQueue;
 import org.justonce.it.rig.ProviderServer;
-import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TcpProxy;
 

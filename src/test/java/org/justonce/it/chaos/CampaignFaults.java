@@ -11,10 +11,10 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.awaitility.core.ConditionTimeoutException;
+import org.justonce.fixture.Rows;
 import org.justonce.it.rig.BrokerPair;
 import org.justonce.it.rig.BrokerProcess;
 import org.justonce.it.rig.ProviderServer;
-import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.SmallDisk;
 
 /** The faults that a chaos test can inject into the database, broker and payment provider. */

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 import org.awaitility.core.ConditionTimeoutException;
+import org.justonce.fixture.UncheckedIo;
 import org.justonce.it.archive.campaign.KillPoint;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.AppServer;
@@ -25,7 +26,6 @@ import org.justonce.it.rig.SkewedClock;
 import org.justonce.it.rig.SmallDisk;
 import org.justonce.it.rig.TcpProxy;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.UncheckedIo;
 
 /**
  * A server of a campaign, and the ways to and from it.

@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
-import org.justonce.it.rig.Rows;
+import org.justonce.fixture.Rows;
 import org.justonce.it.rig.Site;
 
 /**

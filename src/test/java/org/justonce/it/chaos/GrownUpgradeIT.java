@@ -20,6 +20,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.justonce.fixture.Rivals;
+import org.justonce.fixture.Rows;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.AppServer;
@@ -27,13 +29,11 @@ import org.justonce.it.rig.Call;
 import org.justonce.it.rig.OrderHistoryGenerator;
 import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.PostgresDatabase;
-import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.RunOrder;
 import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.platform.Rivals;
 
 /**
  * Tests a rolling upgrade: a new node migrates a large database while an old node serves clients

@@ -20,13 +20,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.justonce.fixture.Rows;
 import org.justonce.it.rig.BuildOutput;
 import org.justonce.it.rig.Machine;
 import org.justonce.it.rig.Manual;
 import org.justonce.it.rig.Maven;
 import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.PaymentQueue;
-import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.servers.ComposeFile;
 

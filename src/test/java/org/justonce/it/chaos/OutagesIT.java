@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.justonce.fixture.Rows;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.BrokerProcess;
@@ -37,7 +38,6 @@ import org.justonce.it.rig.IncidentLog;
 import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.PaymentQueue;
 import org.justonce.it.rig.PostgresDatabase;
-import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.RunOrder;
 import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.Settlement;
@@ -422,7 +422,7 @@ class OutagesIT {
   }
 
   private static long waitingConsumers(Site site) {
-    return site.server().threadsIn("org.justonce.messaging.StoreOutage");
+    return site.server().threadsIn("org.justonce.messaging.inbox.StoreOutage");
   }
 
   @ParameterizedTest(name = "seed {0}")

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.justonce.it.rig.ProcessEnd;
+import org.justonce.fixture.ProcessEnd;
 import org.justonce.it.rig.ServerFolder;
 
 /**

@@ -15,10 +15,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.justonce.fixture.Ports;
+import org.justonce.fixture.ProcessEnd;
 import org.justonce.it.rig.Manual;
-import org.justonce.it.rig.Ports;
 import org.justonce.it.rig.PostgresDatabase;
-import org.justonce.it.rig.ProcessEnd;
 import org.justonce.it.rig.TestBed;
 import org.postgresql.ds.PGSimpleDataSource;
 

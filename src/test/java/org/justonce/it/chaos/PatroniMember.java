@@ -8,10 +8,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.justonce.it.rig.JdbcRows;
-import org.justonce.it.rig.Ports;
-import org.justonce.it.rig.ProcessEnd;
-import org.justonce.it.rig.Rows;
+import org.justonce.fixture.JdbcRows;
+import org.justonce.fixture.Ports;
+import org.justonce.fixture.ProcessEnd;
+import org.justonce.fixture.Rows;
 import org.justonce.it.rig.Signal;
 
 /** One machine of a {@link PatroniCluster}: a Patroni, and the PostgreSQL that it runs. */

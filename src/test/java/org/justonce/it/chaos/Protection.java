@@ -3,10 +3,10 @@ package org.justonce.it.chaos;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.justonce.idempotency.ForgetfulStore;
 import org.justonce.idempotency.LateCommit;
 import org.justonce.idempotency.LateCommitFilter;
-import org.justonce.idempotency.UnfencedStore;
+import org.justonce.idempotency.store.ForgetfulStore;
+import org.justonce.idempotency.store.UnfencedStore;
 import org.justonce.messaging.ForgetfulInbox;
 
 /** What a campaign can be run without, to see that it notices. */

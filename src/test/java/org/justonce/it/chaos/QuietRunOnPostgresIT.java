@@ -15,10 +15,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.fixture.JdbcRows;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.BrokerWatch;
 import org.justonce.it.rig.Gate;
-import org.justonce.it.rig.JdbcRows;
 import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.PaymentQueue;
 import org.justonce.it.rig.PostgresDatabase;
@@ -157,7 +157,7 @@ class QuietRunOnPostgresIT extends QuietRunContract {
       await("all are taken").until(() -> site.inside("after-effect", id) == CONNECTIONS);
       new InsistentSender(brokerUrl()).send(letters(id, orders)).join();
       await("a consumer waits")
-          .until(() -> site.server().threadsIn("org.justonce.messaging.StoreOutage") > 0);
+          .until(() -> site.server().threadsIn("org.justonce.messaging.inbox.StoreOutage") > 0);
       await("none is given up").during(DROUGHT).until(() -> watch.messages("DLQ") == dead);
       gate.open();
       assertThat(holders).allMatch(holder -> holder.join().status() == 201);

@@ -29,7 +29,7 @@ import org.justonce.it.rig.RunOrder;
 import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
-import org.justonce.messaging.PausedRedrive;
+import org.justonce.messaging.deadletter.PausedRedrive;
 
 /** Dead letters at a stand-alone broker, when it or the server dies. */
 @OwnServers

@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.justonce.it.rig.Rows;
+import org.justonce.fixture.Rows;
 import org.justonce.it.rig.Settlement;
 
 /**

@@ -10,17 +10,17 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.justonce.application.TenantScope;
-import org.justonce.it.rig.JdbcRows;
-import org.justonce.it.rig.Rows;
+import org.justonce.business.TenantScope;
+import org.justonce.fixture.JdbcRows;
+import org.justonce.fixture.Migrated;
+import org.justonce.fixture.OnEachDatabase;
+import org.justonce.fixture.Rows;
 import org.justonce.it.rig.Settlement;
 import org.justonce.order.PaymentResult;
 import org.justonce.order.TestedOrders;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Door;
 import org.justonce.payment.PaymentFact;
-import org.justonce.platform.Migrated;
-import org.justonce.platform.OnEachDatabase;
 import org.justonce.provider.reconcile.TestedShop;
 
 /**

@@ -12,8 +12,8 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.justonce.fixture.UncheckedIo;
 import org.justonce.it.rig.ProductSources;
-import org.justonce.it.rig.UncheckedIo;
 
 /**
  * Tests that the last release's names of settings, queues, topics and JNDI resources still occur in

@@ -4,7 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import org.justonce.it.rig.UncheckedIo;
+import org.justonce.fixture.UncheckedIo;
 
 /**
  * The files that record the last release's API, names and metrics. Each test run writes the same

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.justonce.it.rig.JsonText;
+import org.justonce.fixture.JsonText;
 
 /** Tests that {@link PublishedApi} tells breaking API changes from compatible ones. */
 class PublishedApiTest {

@@ -28,12 +28,12 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
-import org.justonce.it.rig.JdbcRows;
+import org.justonce.fixture.JdbcRows;
+import org.justonce.fixture.Rows;
+import org.justonce.fixture.UncheckedIo;
 import org.justonce.it.rig.PostgresDatabase;
-import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.ServerFolder;
 import org.justonce.it.rig.ServerSetup;
-import org.justonce.it.rig.UncheckedIo;
 
 /**
  * A snapshot of a stopped server of an earlier release, written by {@link ReleasedDataWriter}. It

@@ -10,13 +10,13 @@ import java.util.Base64;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
-import org.justonce.application.WebhookSignature;
+import org.justonce.fixture.Rows;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.Receiver;
-import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.Subscriber;
 import org.justonce.it.rig.TestBed;
+import org.justonce.node.http.WebhookSignature;
 
 /**
  * Extends the upgrade tests to the refunds, disputes, webhook endpoints and gateway keys that

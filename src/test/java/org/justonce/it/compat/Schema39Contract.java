@@ -6,10 +6,10 @@ import static org.awaitility.Awaitility.await;
 import jakarta.json.JsonObject;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.justonce.fixture.Rows;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.Receiver;
-import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.TestBed;
 

@@ -8,11 +8,11 @@ import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.util.List;
 import java.util.Map;
+import org.justonce.fixture.Rows;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.ApiKeys;
 import org.justonce.it.rig.AppServer;
-import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Subscriber;
 

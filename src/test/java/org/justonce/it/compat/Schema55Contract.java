@@ -14,10 +14,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.justonce.fixture.Rows;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.ConsolePages;
 import org.justonce.it.rig.MessagePartner;
-import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
 

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.fixture.Rows;
 import org.justonce.it.rig.Api;
-import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.TestBed;
 
 /** Extends the upgrade tests to the holds (card authorizations) in a schema 55 snapshot. */

@@ -17,11 +17,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.activemq.artemis.jms.client.ActiveMQQueue;
+import org.justonce.fixture.Rows;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.ApiKeys;
 import org.justonce.it.rig.PaymentQueue;
-import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.StripeServer;
 
 /**

@@ -22,10 +22,10 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.justonce.fixture.Rows;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.ConsolePages;
-import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
 

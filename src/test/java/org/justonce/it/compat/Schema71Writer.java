@@ -14,10 +14,10 @@ import jakarta.json.JsonObjectBuilder;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.justonce.fixture.Rows;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.ApiKeys;
 import org.justonce.it.rig.AppServer;
-import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.ServerSetup;
 
 /**

@@ -17,11 +17,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.apache.activemq.artemis.jms.client.ActiveMQQueue;
+import org.justonce.fixture.Rows;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.ApiKeys;
 import org.justonce.it.rig.PaymentQueue;
-import org.justonce.it.rig.Rows;
 
 /**
  * Adds data for features newer than schema 71 to the snapshot that upgrade tests start from:

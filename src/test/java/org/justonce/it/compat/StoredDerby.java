@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.apache.derby.jdbc.EmbeddedDataSource;
-import org.justonce.it.rig.JdbcRows;
+import org.justonce.fixture.JdbcRows;
 import org.justonce.it.rig.ServerFolder;
 import org.justonce.it.rig.ServerSetup;
 

@@ -6,10 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
+import org.justonce.fixture.Rows;
+import org.justonce.fixture.UncheckedIo;
 import org.justonce.it.rig.PostgresDatabase;
-import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.ServerSetup;
-import org.justonce.it.rig.UncheckedIo;
 
 /** A PostgreSQL database whose snapshot is an SQL script. */
 record StoredPostgres(PostgresDatabase database) implements StoredDatabase {

@@ -23,10 +23,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.justonce.demo.Sandbox;
+import org.justonce.fixture.Ports;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.Call;
-import org.justonce.it.rig.Ports;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
 

@@ -11,9 +11,9 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.justonce.it.rig.JsonText;
-import org.justonce.it.rig.Ports;
-import org.justonce.it.rig.ProcessEnd;
+import org.justonce.fixture.JsonText;
+import org.justonce.fixture.Ports;
+import org.justonce.fixture.ProcessEnd;
 import org.justonce.it.rig.ServerFolder;
 
 /**

@@ -12,12 +12,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
-import org.justonce.application.Version;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.ConsolePages;
 import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
+import org.justonce.node.Version;
 import org.openqa.selenium.Keys;
 
 /** Tests the daily work of support and finance in the console, on the sample business. */

@@ -34,6 +34,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.justonce.client.JustonceClient;
 import org.justonce.client.Outcome;
+import org.justonce.fixture.Ports;
+import org.justonce.fixture.ProcessEnd;
+import org.justonce.fixture.Rivals;
+import org.justonce.fixture.Rows;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.ApiKeys;
@@ -41,18 +45,14 @@ import org.justonce.it.rig.AppServer;
 import org.justonce.it.rig.BackendStub;
 import org.justonce.it.rig.IncidentLog;
 import org.justonce.it.rig.OwnServers;
-import org.justonce.it.rig.Ports;
 import org.justonce.it.rig.PostgresDatabase;
-import org.justonce.it.rig.ProcessEnd;
 import org.justonce.it.rig.RedisProcess;
-import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.RunOrder;
 import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.StompProducer;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.platform.Rivals;
 
 /**
  * A chaos test in which 32 clients book through two gateways that are killed in turn. The service

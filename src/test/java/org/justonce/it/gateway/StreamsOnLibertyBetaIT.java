@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.justonce.it.rig.Ports;
+import org.justonce.fixture.Ports;
 import org.justonce.it.rig.ServerKind;
 import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.TestBed;

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.justonce.it.rig.Ports;
+import org.justonce.fixture.Ports;
 import org.justonce.it.rig.ServerKind;
 import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.TestBed;

@@ -2,8 +2,8 @@ package org.justonce.it.growth;
 
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.justonce.fixture.Rows;
 import org.justonce.it.rig.PostgresDatabase;
-import org.justonce.it.rig.Rows;
 
 /** Counts the PostgreSQL pages that the server's SQL statements read, from memory or disk. */
 final class PageReadCounter {

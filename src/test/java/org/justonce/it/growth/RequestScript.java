@@ -13,8 +13,8 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.justonce.it.rig.Rows;
-import org.justonce.it.rig.UncheckedIo;
+import org.justonce.fixture.Rows;
+import org.justonce.fixture.UncheckedIo;
 
 /** The requests of the growth test, read from {@code growth.txt}, which explains its own format. */
 final class RequestScript {

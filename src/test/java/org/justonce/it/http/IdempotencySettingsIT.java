@@ -14,13 +14,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.justonce.fixture.JsonText;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.AppServer;
 import org.justonce.it.rig.Call;
 import org.justonce.it.rig.ConsolePages;
 import org.justonce.it.rig.Gate;
-import org.justonce.it.rig.JsonText;
 import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.PaymentQueue;
 import org.justonce.it.rig.PostgresDatabase;
@@ -31,7 +31,7 @@ import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.WriteFault;
-import org.justonce.platform.Sha256;
+import org.justonce.text.Sha256;
 
 /** The API layer, the login and messages, with other settings than the default ones. */
 @OwnServers

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.justonce.fixture.Rivals;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.AppServer;
@@ -31,7 +32,6 @@ import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.platform.Rivals;
 
 /**
  * Tests load shedding while the test blocks requests with database locks. It uses the shipped WAR,

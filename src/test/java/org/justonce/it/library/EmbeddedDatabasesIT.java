@@ -19,9 +19,11 @@ import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.justonce.fixture.JdbcRows;
+import org.justonce.fixture.Proxies;
+import org.justonce.fixture.TestDatabase;
 import org.justonce.it.rig.AppServer;
 import org.justonce.it.rig.Call;
-import org.justonce.it.rig.JdbcRows;
 import org.justonce.it.rig.OnLibertyOnly;
 import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.ServerFolder;
@@ -30,8 +32,6 @@ import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 import org.justonce.it.rig.TestedApplication;
-import org.justonce.platform.Proxies;
-import org.justonce.platform.TestDatabase;
 
 /** Tests the library on Open Liberty with H2 and Derby in files. */
 @OwnServers

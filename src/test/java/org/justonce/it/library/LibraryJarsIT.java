@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.entry.ThrowableMapper;
 import org.justonce.it.rig.BuildOutput;
-import org.justonce.platform.ThrowableMapper;
 
 /** Tests the jars and poms of the libraries "layers" (idempotency and messaging) and "client". */
 @Tag("landing")
@@ -119,7 +119,7 @@ class LibraryJarsIT {
   @Test
   void theWarContainsNoLibraryOnlyFiles() throws IOException {
     assertThat(entries(BuildOutput.productWar()))
-        .contains("WEB-INF/classes/org/justonce/platform/ThrowableMapper.class")
+        .contains("WEB-INF/classes/org/justonce/entry/ThrowableMapper.class")
         .noneMatch(name -> name.matches(".*/(justonce/client|justonce/library|sql/library)/.*"));
   }
 }

@@ -5,8 +5,8 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.justonce.fixture.UncheckedIo;
 import org.justonce.it.rig.BuildOutput;
-import org.justonce.it.rig.UncheckedIo;
 
 /** The Maven pom of a library that this project publishes, such as {@code justonce-client}. */
 record LibraryPom(String text) {

@@ -26,7 +26,7 @@ import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 import org.justonce.it.rig.TestedApplication;
 import org.justonce.it.rig.WildFlyHome;
-import org.justonce.platform.Sha256;
+import org.justonce.text.Sha256;
 
 /** Tests that two WARs that share one outbox table each publish only their own events. */
 @OwnServers

@@ -10,10 +10,10 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.example.stock.Mishaps.Mishap;
+import org.justonce.fixture.Rows;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.AppServer;
 import org.justonce.it.rig.Call;
-import org.justonce.it.rig.Rows;
 
 /**
  * A test client for one deployment of the stock-keeping example application.

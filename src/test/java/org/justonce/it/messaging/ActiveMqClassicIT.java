@@ -35,7 +35,7 @@ import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.messaging.PausedRedrive;
+import org.justonce.messaging.deadletter.PausedRedrive;
 
 /** Tests Justonce on ActiveMQ Classic, with the configuration files from the manual. */
 @OwnServers

@@ -12,10 +12,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.justonce.fixture.Ports;
 import org.justonce.it.rig.Machine;
 import org.justonce.it.rig.Manual;
 import org.justonce.it.rig.OwnServers;
-import org.justonce.it.rig.Ports;
 
 /** Backs up and restores the install guide's broker with the commands of src/docs/run/backup.md. */
 @OwnServers

@@ -21,8 +21,8 @@ import org.apache.activemq.artemis.api.core.RoutingType;
 import org.apache.activemq.artemis.api.core.management.ResourceNames;
 import org.apache.activemq.artemis.api.jms.management.JMSManagementHelper;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
+import org.justonce.fixture.JsonText;
 import org.justonce.it.rig.BrokerUsers;
-import org.justonce.it.rig.JsonText;
 import org.justonce.it.rig.ServerSetup;
 
 /** A stand-alone broker as its administrator sees it. */

@@ -39,8 +39,8 @@ import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
-import org.justonce.messaging.PausedRedrive;
-import org.justonce.platform.Sha256;
+import org.justonce.messaging.deadletter.PausedRedrive;
+import org.justonce.text.Sha256;
 
 /** What operators see of messages that the broker has given up, and how they send them again. */
 @Tag("proof")

@@ -35,16 +35,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.fixture.Rows;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.PaymentQueue;
-import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.WriteFault;
-import org.justonce.platform.Sha256;
+import org.justonce.text.Sha256;
 import org.postgresql.PGConnection;
 
 /** What becomes of messages that are not simply settled once. */

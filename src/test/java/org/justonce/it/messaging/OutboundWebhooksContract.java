@@ -14,7 +14,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.justonce.application.WebhookSignature;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.Call;
@@ -22,6 +21,7 @@ import org.justonce.it.rig.Receiver;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.Subscriber;
+import org.justonce.node.http.WebhookSignature;
 
 /** Tests outbound webhooks: managing endpoints, and delivering, retrying and resending events. */
 abstract class OutboundWebhooksContract {

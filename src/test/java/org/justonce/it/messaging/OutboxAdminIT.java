@@ -22,7 +22,7 @@ import org.justonce.it.rig.Metrics;
 import org.justonce.it.rig.Pages;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
-import org.justonce.platform.Sha256;
+import org.justonce.text.Sha256;
 
 /**
  * An operator finds an event that is not sent, keeps it back and lets it go. The relays of two

@@ -19,12 +19,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.justonce.application.WebhookSignature;
-import org.justonce.it.rig.Ports;
-import org.justonce.it.rig.ProcessEnd;
+import org.justonce.fixture.Ports;
+import org.justonce.fixture.ProcessEnd;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.Subscriber;
 import org.justonce.it.rig.TestBed;
+import org.justonce.node.http.WebhookSignature;
 
 /** Tests the manual's example webhook receivers against a real server. */
 @Tag("proof")

@@ -2,7 +2,7 @@ package org.justonce.it.messaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;

@@ -20,8 +20,8 @@ import org.justonce.it.rig.PostgresDatabase;
 import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.Pace;
+import org.justonce.sql.Identifiers;
+import org.justonce.throttle.Pace;
 
 /**
  * Tests the relay, the job that sends outbox events to the broker. Here it has batch size 1 and

@@ -24,7 +24,7 @@ import org.justonce.it.rig.ProviderServer;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.platform.Sha256;
+import org.justonce.text.Sha256;
 
 /**
  * An operator finds out why a retry is refused, and frees its key. The leased calls are real ones,

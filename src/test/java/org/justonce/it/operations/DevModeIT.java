@@ -22,7 +22,7 @@ class DevModeIT {
 
   private static final String NEW_SERVLET =
       """
-      package org.justonce.application;
+      package org.justonce.node;
 
       @jakarta.servlet.annotation.WebServlet("/changed")
       public class ChangeServlet extends jakarta.servlet.http.HttpServlet {
@@ -53,7 +53,7 @@ class DevModeIT {
           .doesNotContain("target/classes");
 
       Files.writeString(
-          projectCopy.resolve("src/main/java/org/justonce/application/ChangeServlet.java"),
+          projectCopy.resolve("src/main/java/org/justonce/node/ChangeServlet.java"),
           NEW_SERVLET);
 
       run.awaitOutput("The application justonce updated");

@@ -8,10 +8,10 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.justonce.fixture.Ports;
+import org.justonce.fixture.ProcessEnd;
 import org.justonce.it.rig.AppServer;
 import org.justonce.it.rig.Maven;
-import org.justonce.it.rig.Ports;
-import org.justonce.it.rig.ProcessEnd;
 
 /** A run of {@code ./mvnw liberty:run} or {@code liberty:dev} on free ports. */
 final class DevelopmentRun implements AutoCloseable {

@@ -30,7 +30,7 @@ import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.Wire;
-import org.justonce.platform.Sha256;
+import org.justonce.text.Sha256;
 
 /** What the log and the answers say of a request and a message, and that nobody else says it. */
 @Tag("proof")

@@ -18,11 +18,11 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.justonce.fixture.Ports;
+import org.justonce.fixture.ProcessEnd;
 import org.justonce.it.rig.Call;
 import org.justonce.it.rig.Maven;
 import org.justonce.it.rig.OwnServers;
-import org.justonce.it.rig.Ports;
-import org.justonce.it.rig.ProcessEnd;
 import org.justonce.it.rig.ProductSources;
 import org.justonce.it.rig.RunOrder;
 

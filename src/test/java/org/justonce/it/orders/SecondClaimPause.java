@@ -1,6 +1,6 @@
 package org.justonce.it.orders;
 
-import org.justonce.it.rig.Rows;
+import org.justonce.fixture.Rows;
 
 /**
  * A trigger that holds the second claim of an idempotency key inside PostgreSQL, before it has the

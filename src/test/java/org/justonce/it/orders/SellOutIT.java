@@ -20,11 +20,11 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.justonce.fixture.Rows;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.ApiKeys;
 import org.justonce.it.rig.Call;
-import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.TestBed;
 

@@ -10,8 +10,8 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.justonce.fixture.Rows;
 import org.justonce.it.rig.Api;
-import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.TestBed;
 
 /**

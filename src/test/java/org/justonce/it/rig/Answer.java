@@ -10,6 +10,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import org.justonce.fixture.JsonText;
 
 /** An answer of the API. */
 public record Answer(HttpResponse<byte[]> response) {

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import org.justonce.fixture.Rows;
 
 /** API keys as an operator puts them into the database: by their hash. */
 public final class ApiKeys {

@@ -19,6 +19,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
+import org.justonce.fixture.Ports;
+import org.justonce.fixture.UncheckedIo;
 
 /**
  * A server in a process of its own, which can be stopped, killed and started again; its data stay.

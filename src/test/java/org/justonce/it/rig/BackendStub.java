@@ -19,6 +19,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.justonce.fixture.Ports;
+import org.justonce.fixture.UncheckedIo;
 
 /**
  * A stub of a service at {@code /api} behind the gateway, Justonce's idempotent reverse proxy. It

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.justonce.fixture.Ports;
 
 /** A primary broker and its backup as the manual configures them, with connectors and TLS. */
 public final class BrokerPair implements AutoCloseable {

@@ -15,6 +15,9 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.justonce.broker.EmbeddedBrokerMain;
+import org.justonce.fixture.Ports;
+import org.justonce.fixture.ProcessEnd;
+import org.justonce.fixture.UncheckedIo;
 
 /** A JMS broker in its own process, by default Artemis with the manual's {@code broker.xml}. */
 public final class BrokerProcess implements AutoCloseable {

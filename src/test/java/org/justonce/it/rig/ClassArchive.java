@@ -4,6 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import org.justonce.fixture.UncheckedIo;
 
 /**
  * The classes of a server, read and verified once and then shared by the JVMs that start after it.

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
+import org.justonce.fixture.JsonText;
 
 /**
  * A durable subscription to the events of orders, as another application has it. It reads only when

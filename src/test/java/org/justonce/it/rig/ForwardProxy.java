@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.justonce.fixture.Ports;
 import org.justonce.outbound.OutboundProxy;
 
 /** A real Tinyproxy on loopback, which demands a login and opens tunnels to one port. */

@@ -1,6 +1,7 @@
 package org.justonce.it.rig;
 
 import java.util.List;
+import org.justonce.fixture.Ports;
 
 /** A server that acts as a gateway (an idempotent reverse proxy), and the stub behind it. */
 public record GatewayFixture(Site site, BackendStub service) {

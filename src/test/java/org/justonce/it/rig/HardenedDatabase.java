@@ -2,6 +2,8 @@ package org.justonce.it.rig;
 
 import java.nio.file.Files;
 import javax.sql.DataSource;
+import org.justonce.fixture.JdbcRows;
+import org.justonce.fixture.UncheckedIo;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /**

@@ -3,6 +3,7 @@ package org.justonce.it.rig;
 import jakarta.json.Json;
 import jakarta.json.JsonString;
 import java.util.List;
+import org.justonce.fixture.Rows;
 
 /** The rows of a database inside the server, asked through the test archive. */
 public record HttpRows(Api api) implements Rows {

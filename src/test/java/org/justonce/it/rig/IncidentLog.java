@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.justonce.fixture.UncheckedIo;
 
 /** What nodes write to standard output and to their log files from a fault on. */
 public final class IncidentLog {

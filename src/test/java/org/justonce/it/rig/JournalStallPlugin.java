@@ -11,6 +11,7 @@ import org.apache.activemq.artemis.core.server.ServerSession;
 import org.apache.activemq.artemis.core.server.plugin.ActiveMQServerMessagePlugin;
 import org.apache.activemq.artemis.core.transaction.Transaction;
 import org.awaitility.Awaitility;
+import org.justonce.fixture.UncheckedIo;
 import org.justonce.messaging.StalledJournal;
 
 /**

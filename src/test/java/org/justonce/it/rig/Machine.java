@@ -12,6 +12,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.justonce.fixture.Ports;
+import org.justonce.fixture.ProcessEnd;
+import org.justonce.fixture.UncheckedIo;
 
 /**
  * A folder that stands for the Linux machine of the install guide, on which a test pastes the

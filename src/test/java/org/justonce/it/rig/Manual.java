@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.justonce.fixture.ProcessEnd;
+import org.justonce.fixture.UncheckedIo;
 
 /** Reads the manual's commands and example files, and runs commands as a reader does. */
 public final class Manual {

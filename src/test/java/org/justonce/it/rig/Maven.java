@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.justonce.fixture.ProcessEnd;
 
 /** Runs the project's Maven wrapper with the current build's settings and local repository. */
 public final class Maven {

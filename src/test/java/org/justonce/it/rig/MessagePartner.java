@@ -10,6 +10,7 @@ import jakarta.jms.Message;
 import jakarta.json.JsonObject;
 import java.time.Duration;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
+import org.justonce.fixture.JsonText;
 
 /** A JMS client that sends requests to Justonce and receives the replies on its own queue. */
 public final class MessagePartner implements AutoCloseable {

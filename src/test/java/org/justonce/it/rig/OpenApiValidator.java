@@ -11,6 +11,7 @@ import java.net.http.HttpRequest;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.Map;
+import org.justonce.fixture.JsonText;
 
 /** Validates real responses and events against the OpenAPI document that a server publishes. */
 public final class OpenApiValidator {

@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import org.justonce.fixture.Rows;
 
 /**
  * Fills PostgreSQL with a shop's order history by SQL. The shop sells at a constant rate, so more

@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.justonce.fixture.JdbcRows;
+import org.justonce.fixture.UncheckedIo;
 
 /** A PostgreSQL process for tests, with one database per application server or cluster. */
 public final class Postgres implements AutoCloseable {

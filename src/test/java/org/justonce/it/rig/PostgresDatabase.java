@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
-import org.justonce.application.schema.SchemaMigration;
+import org.justonce.fixture.JdbcRows;
+import org.justonce.fixture.Rows;
+import org.justonce.node.schema.SchemaMigration;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /**

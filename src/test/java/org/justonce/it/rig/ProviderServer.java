@@ -23,6 +23,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.justonce.fixture.JsonText;
+import org.justonce.fixture.UncheckedIo;
 
 /**
  * A stub of a payment provider that speaks Justonce's own protocol

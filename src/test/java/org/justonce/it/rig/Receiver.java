@@ -21,6 +21,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import javax.net.ssl.SSLContext;
+import org.justonce.fixture.JsonText;
+import org.justonce.fixture.Ports;
 
 /** A stub of a shop's webhook endpoint on loopback, which records each request. */
 public final class Receiver implements AutoCloseable {

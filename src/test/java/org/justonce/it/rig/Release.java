@@ -4,9 +4,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.justonce.idempotency.ContractingFingerprints;
-import org.justonce.idempotency.ExpandingFingerprints;
-import org.justonce.idempotency.OtherFingerprints;
+import org.justonce.idempotency.key.ContractingFingerprints;
+import org.justonce.idempotency.key.ExpandingFingerprints;
+import org.justonce.idempotency.key.OtherFingerprints;
 
 /**
  * Releases that follow each other. Each does what a release may do while nodes of the one before

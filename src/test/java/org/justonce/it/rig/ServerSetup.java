@@ -8,6 +8,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.justonce.fixture.Ports;
+import org.justonce.fixture.UncheckedIo;
 
 /**
  * What a server is started with.

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.util.UUID;
 import java.util.stream.IntStream;
+import org.justonce.fixture.Rows;
 
 /**
  * A running system: a server, and the rows of its database.

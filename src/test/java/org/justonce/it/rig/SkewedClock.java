@@ -10,6 +10,8 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
+import org.justonce.fixture.ProcessEnd;
+import org.justonce.fixture.UncheckedIo;
 
 /**
  * The wall clock of a server, which can be set while it runs: a small library, compiled by the

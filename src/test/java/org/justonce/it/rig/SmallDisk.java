@@ -11,6 +11,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.justonce.fixture.ProcessEnd;
+import org.justonce.fixture.UncheckedIo;
 
 /**
  * A small in-memory file system that a test can fill. It is mounted in its own Linux namespace,

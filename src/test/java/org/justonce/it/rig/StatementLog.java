@@ -15,6 +15,8 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.justonce.fixture.Rows;
+import org.justonce.fixture.UncheckedIo;
 
 /** What a PostgreSQL is told, transaction by transaction. */
 public final class StatementLog {

@@ -10,6 +10,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Instant;
 import java.util.List;
+import org.justonce.fixture.UncheckedIo;
 import org.justonce.stripe.StripeApi;
 import org.justonce.stripe.StripeLedger;
 

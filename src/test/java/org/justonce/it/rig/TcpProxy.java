@@ -17,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import org.justonce.fixture.Ports;
 
 /** A way to another port that can be cut and mended: connections break, new ones are refused. */
 public final class TcpProxy implements AutoCloseable {

@@ -16,13 +16,14 @@ import org.jboss.shrinkwrap.api.exporter.ZipExporter;
 import org.jboss.shrinkwrap.api.importer.ZipImporter;
 import org.jboss.shrinkwrap.api.spec.JavaArchive;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.justonce.fixture.UncheckedIo;
 import org.justonce.it.archive.LateEnd;
 import org.justonce.it.archive.PauseFilter;
 import org.justonce.it.archive.campaign.KillPoint;
 import org.justonce.it.archive.jobs.JobRecorder;
 import org.justonce.it.archive.jobs.JobsResource;
-import org.justonce.messaging.PausedRedrive;
-import org.justonce.messaging.RelayKillPoints;
+import org.justonce.messaging.deadletter.PausedRedrive;
+import org.justonce.messaging.outbox.RelayKillPoints;
 import org.justonce.refund.RefundKillPoints;
 
 /**

@@ -11,6 +11,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.justonce.fixture.Ports;
 
 /**
  * What the test classes of a run share: one PostgreSQL, and servers that are started when they are

@@ -14,6 +14,7 @@ import java.util.Base64;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
+import org.justonce.fixture.ProcessEnd;
 
 /**
  * A certificate of this machine that has signed itself, with its key.

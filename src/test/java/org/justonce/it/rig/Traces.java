@@ -1,6 +1,7 @@
 package org.justonce.it.rig;
 
 import java.util.List;
+import org.justonce.fixture.Rows;
 
 /** Where a text stands that should stand nowhere. On PostgreSQL. */
 public record Traces(Rows rows) {

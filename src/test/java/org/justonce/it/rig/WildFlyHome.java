@@ -8,6 +8,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.justonce.fixture.Ports;
 import org.postgresql.Driver;
 
 /** The folders and the start command of a WildFly server with its own base folder. */

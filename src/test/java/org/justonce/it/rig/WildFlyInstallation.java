@@ -7,7 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
-import org.justonce.platform.Sha256;
+import org.justonce.fixture.ProcessEnd;
+import org.justonce.text.Sha256;
 
 /** The WildFly distribution, set up by the same script that users run. */
 final class WildFlyInstallation {

@@ -8,6 +8,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import org.justonce.fixture.UncheckedIo;
 
 /** A connection on which a test sends bytes that no HTTP client would send. */
 public final class Wire implements AutoCloseable {

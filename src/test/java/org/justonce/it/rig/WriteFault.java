@@ -1,5 +1,7 @@
 package org.justonce.it.rig;
 
+import org.justonce.fixture.Rows;
+
 /**
  * A trigger that makes PostgreSQL fail writes of certain rows with an SQL error, until it is
  * closed. Reads and other writes still work. A database can have one such trigger at a time.

@@ -7,6 +7,8 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.justonce.fixture.Ports;
+import org.justonce.fixture.ProcessEnd;
 
 /** The quorum of a replicated pair of brokers: one server of Debian's {@code libzookeeper-java}. */
 public final class ZooKeeper implements AutoCloseable {

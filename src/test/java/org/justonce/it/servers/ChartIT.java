@@ -19,9 +19,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.fixture.Ports;
 import org.justonce.it.rig.Manual;
 import org.justonce.it.rig.OwnServers;
-import org.justonce.it.rig.Ports;
 import org.yaml.snakeyaml.Yaml;
 
 /**

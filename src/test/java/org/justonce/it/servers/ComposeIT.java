@@ -15,18 +15,18 @@ import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.justonce.fixture.JdbcRows;
+import org.justonce.fixture.Ports;
+import org.justonce.fixture.ProcessEnd;
+import org.justonce.fixture.Rows;
+import org.justonce.fixture.UncheckedIo;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.AppServer;
-import org.justonce.it.rig.JdbcRows;
 import org.justonce.it.rig.Manual;
 import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.PaymentQueue;
-import org.justonce.it.rig.Ports;
 import org.justonce.it.rig.Postgres;
-import org.justonce.it.rig.ProcessEnd;
-import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.Settlement;
-import org.justonce.it.rig.UncheckedIo;
 
 /**
  * Runs the settings, files and health checks of the manual's {@code compose.yaml} on plain

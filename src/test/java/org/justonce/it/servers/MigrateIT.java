@@ -13,11 +13,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.justonce.application.schema.SchemaMigration;
+import org.justonce.fixture.Ports;
 import org.justonce.it.rig.OwnServers;
-import org.justonce.it.rig.Ports;
 import org.justonce.it.rig.PostgresDatabase;
 import org.justonce.it.rig.TestBed;
+import org.justonce.node.schema.SchemaMigration;
 
 /** Tests the server jar's {@code migrate} command, with real psql and PgBouncer processes. */
 @OwnServers

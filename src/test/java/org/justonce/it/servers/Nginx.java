@@ -17,10 +17,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
+import org.justonce.fixture.Ports;
+import org.justonce.fixture.ProcessEnd;
 import org.justonce.it.rig.Call;
 import org.justonce.it.rig.Manual;
-import org.justonce.it.rig.Ports;
-import org.justonce.it.rig.ProcessEnd;
 import org.justonce.it.rig.ServerFolder;
 import org.justonce.it.rig.TestCertificate;
 

@@ -28,17 +28,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.justonce.application.http.FileUpload;
+import org.justonce.fixture.Ports;
+import org.justonce.fixture.UncheckedIo;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.BackendStub;
 import org.justonce.it.rig.Call;
 import org.justonce.it.rig.ConsolePages;
 import org.justonce.it.rig.OwnServers;
-import org.justonce.it.rig.Ports;
 import org.justonce.it.rig.TcpProxy;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.UncheckedIo;
+import org.justonce.node.http.FileUpload;
 
 /** Tests the manual's {@code nginx.conf} against each of the manual's rules for proxies. */
 @OwnServers

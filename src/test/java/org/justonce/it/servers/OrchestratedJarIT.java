@@ -11,13 +11,13 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.justonce.application.Version;
+import org.justonce.fixture.Ports;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.Manual;
 import org.justonce.it.rig.OwnServers;
-import org.justonce.it.rig.Ports;
 import org.justonce.it.rig.Receiver;
 import org.justonce.it.rig.TestBed;
+import org.justonce.node.Version;
 
 /** Tests the server jar with the settings that are typical of a container platform. */
 @OwnServers

@@ -17,11 +17,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.justonce.fixture.JsonText;
+import org.justonce.fixture.Ports;
 import org.justonce.it.rig.AppServer;
 import org.justonce.it.rig.BuildOutput;
-import org.justonce.it.rig.JsonText;
 import org.justonce.it.rig.Maven;
-import org.justonce.it.rig.Ports;
 import org.justonce.it.rig.PostgresDatabase;
 import org.justonce.it.rig.ServerStarts;
 

@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.justonce.fixture.Ports;
 import org.justonce.it.rig.AppServer;
 import org.justonce.it.rig.OwnServers;
-import org.justonce.it.rig.Ports;
 import org.justonce.it.rig.ServerKind;
 import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.TestArchive;

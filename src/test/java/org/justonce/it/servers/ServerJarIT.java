@@ -21,21 +21,21 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.justonce.application.Version;
+import org.justonce.fixture.Ports;
+import org.justonce.fixture.ProcessEnd;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.AppServer;
 import org.justonce.it.rig.BuildOutput;
 import org.justonce.it.rig.EventSubscription;
 import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.PaymentQueue;
-import org.justonce.it.rig.Ports;
 import org.justonce.it.rig.PostgresDatabase;
-import org.justonce.it.rig.ProcessEnd;
 import org.justonce.it.rig.RunOrder;
 import org.justonce.it.rig.ServerFolder;
 import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.TestBed;
+import org.justonce.node.Version;
 
 /** Tests the executable {@code justonce-server.jar} from the command line. */
 @OwnServers

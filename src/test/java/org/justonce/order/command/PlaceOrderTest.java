@@ -13,10 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.justonce.application.json.RequestDocument;
+import org.justonce.node.json.RequestDocument;
 import org.justonce.platform.FieldError;
 import org.justonce.platform.ProblemException;
-import org.justonce.platform.StrictJson;
+import org.justonce.text.StrictJson;
 
 class PlaceOrderTest {
 

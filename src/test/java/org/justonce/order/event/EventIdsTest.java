@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import org.justonce.payment.PaymentFact;
 import org.justonce.payment.reversal.PaymentReversalFact;
-import org.justonce.platform.Identifiers;
+import org.justonce.sql.Identifiers;
 
 /** Pins the derivation of event ids, because subscribers have stored them for deduplication. */
 class EventIdsTest {

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.justonce.application.json.RequestDocument;
+import org.justonce.node.json.RequestDocument;
 import org.justonce.order.TestedOrders;
 import org.justonce.order.command.PlaceOrder;
-import org.justonce.platform.Identifiers;
+import org.justonce.sql.Identifiers;
 
 /** Pins the derivation of order ids, because event ids and providers' keys follow from them. */
 class OrderIdsTest {

@@ -15,25 +15,25 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.justonce.application.TenantScope;
-import org.justonce.application.paging.Paging;
-import org.justonce.application.paging.Sort;
-import org.justonce.application.paging.TimeRange;
+import org.justonce.business.TenantScope;
+import org.justonce.fixture.OnEachDatabase;
+import org.justonce.fixture.OnEachDatabase.BeforeDatabase;
+import org.justonce.fixture.TestDatabase;
+import org.justonce.node.paging.Paging;
+import org.justonce.node.paging.Sort;
+import org.justonce.node.paging.TimeRange;
 import org.justonce.order.OrderView;
 import org.justonce.order.TestedOrders;
 import org.justonce.order.job.MetadataIndexing;
 import org.justonce.order.search.MetadataBackfill;
 import org.justonce.order.search.MetadataIndex;
-import org.justonce.platform.Database;
 import org.justonce.platform.FieldError;
-import org.justonce.platform.OnEachDatabase;
-import org.justonce.platform.OnEachDatabase.BeforeDatabase;
 import org.justonce.platform.ProblemException;
-import org.justonce.platform.StoredInstant;
-import org.justonce.platform.TestDatabase;
 import org.justonce.security.ApiClient;
 import org.justonce.security.Roles;
 import org.justonce.security.TestedCaller;
+import org.justonce.sql.Database;
+import org.justonce.sql.StoredInstant;
 
 /** Tests how shops and operators find the orders of a customer. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

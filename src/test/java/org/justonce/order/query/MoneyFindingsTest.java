@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.justonce.accounting.report.MoneyFinding;
-import org.justonce.application.BusinessTime;
+import org.justonce.business.BusinessTime;
 import org.justonce.correction.Correction;
 import org.justonce.correction.PaymentShare;
 import org.justonce.payment.AmountRule;

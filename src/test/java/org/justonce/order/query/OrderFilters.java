@@ -1,7 +1,7 @@
 package org.justonce.order.query;
 
 import java.util.Map;
-import org.justonce.application.TenantScope;
+import org.justonce.business.TenantScope;
 import org.justonce.order.OrderStatus;
 
 /** The filters that tests of order lists use most. */

@@ -13,16 +13,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.accounting.ownership.TenantTable;
 import org.justonce.accounting.report.MoneyMovement;
 import org.justonce.accounting.report.ReconciliationReport;
-import org.justonce.application.TenantScope;
+import org.justonce.business.TenantScope;
+import org.justonce.fixture.OnEachDatabase;
+import org.justonce.fixture.TestDatabase;
 import org.justonce.order.Order;
 import org.justonce.order.OrderView;
 import org.justonce.order.Receivable;
 import org.justonce.payment.Payment;
 import org.justonce.payment.PaymentView;
-import org.justonce.platform.Database;
-import org.justonce.platform.ListQuery;
-import org.justonce.platform.OnEachDatabase;
-import org.justonce.platform.TestDatabase;
+import org.justonce.sql.Database;
+import org.justonce.sql.ListQuery;
 
 /** Tests that list queries, the daily report and the entities agree about the same rows. */
 @OnEachDatabase

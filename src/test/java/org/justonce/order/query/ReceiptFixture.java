@@ -9,22 +9,22 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.TestInstance;
 import org.justonce.accounting.report.ReconciliationReport;
-import org.justonce.application.TenantScope;
+import org.justonce.business.TenantScope;
 import org.justonce.correction.PaymentShare;
+import org.justonce.fixture.Migrated;
+import org.justonce.fixture.OnEachDatabase;
 import org.justonce.order.TestedOrders;
 import org.justonce.payment.AmountRule;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Decision;
 import org.justonce.payment.PaymentFact;
-import org.justonce.platform.Database;
-import org.justonce.platform.Identifiers;
-import org.justonce.platform.Migrated;
-import org.justonce.platform.OnEachDatabase;
 import org.justonce.provider.generic.GenericAccount;
 import org.justonce.provider.reconcile.TestedShop;
 import org.justonce.security.ApiClient;
 import org.justonce.security.Roles;
 import org.justonce.security.TestedCaller;
+import org.justonce.sql.Database;
+import org.justonce.sql.Identifiers;
 
 /** Two invoices of different tenants, of 100 and 50 cents, and the money that pays them. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

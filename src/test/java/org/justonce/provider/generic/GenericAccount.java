@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.justonce.it.rig.JsonText;
-import org.justonce.platform.StoredInstant;
+import org.justonce.fixture.JsonText;
+import org.justonce.sql.StoredInstant;
 import org.justonce.stripe.StripeApi.Fault;
 import org.justonce.stripe.StripeApi.Response;
 

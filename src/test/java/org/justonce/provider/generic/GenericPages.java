@@ -13,8 +13,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
-import org.justonce.platform.StoredInstant;
 import org.justonce.provider.generic.GenericAccount.Payment;
+import org.justonce.sql.StoredInstant;
 import org.justonce.stripe.StripeApi.Response;
 
 /** The hosted checkout pages of a fake payment provider, and their card authorization holds. */

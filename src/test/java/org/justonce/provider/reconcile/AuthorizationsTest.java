@@ -15,12 +15,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.justonce.application.TenantScope;
+import org.justonce.business.TenantScope;
+import org.justonce.fixture.Rivals;
 import org.justonce.order.PaymentResult;
 import org.justonce.order.TestedOrders;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.PaymentFact;
-import org.justonce.platform.Rivals;
 import org.justonce.provider.generic.GenericAccount;
 import org.justonce.stripe.StripeApi.Fault;
 

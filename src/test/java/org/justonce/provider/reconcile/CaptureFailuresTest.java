@@ -10,11 +10,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.fixture.Transactions;
 import org.justonce.inquiry.Backlogs;
-import org.justonce.platform.StoredInstant;
-import org.justonce.platform.Transactions;
 import org.justonce.provider.generic.GenericAccount;
 import org.justonce.refund.RefundResult;
+import org.justonce.sql.StoredInstant;
 import org.justonce.stripe.StripeApi.Fault;
 
 /**

@@ -2,8 +2,8 @@ package org.justonce.provider.reconcile;
 
 import javax.sql.DataSource;
 import org.junit.jupiter.api.TestInstance;
-import org.justonce.platform.Migrated;
-import org.justonce.platform.OnEachDatabase;
+import org.justonce.fixture.Migrated;
+import org.justonce.fixture.OnEachDatabase;
 
 /** The base of tests that run the real services against simulated providers, on each database. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.platform.ProblemException;
-import org.justonce.platform.StoredInstant;
+import org.justonce.sql.StoredInstant;
 import org.justonce.stripe.StripeApi;
 import org.justonce.stripe.StripeApi.Fault;
 import org.justonce.stripe.StripeLedger;

@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.justonce.platform.OnPostgres;
+import org.justonce.fixture.OnPostgres;
 import org.justonce.stripe.StripeApi.Fault;
 
 /** Captures 1,000 card holds while webhooks are lost and successful captures return errors. */

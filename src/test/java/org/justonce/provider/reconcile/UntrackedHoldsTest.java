@@ -18,7 +18,7 @@ import org.justonce.accounting.journal.Accountant;
 import org.justonce.accounting.journal.JournalEntry;
 import org.justonce.accounting.report.MoneyFinding;
 import org.justonce.accounting.report.ReconciliationReport;
-import org.justonce.application.TenantScope;
+import org.justonce.business.TenantScope;
 import org.justonce.order.TestedOrders;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.PaymentFact;

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.justonce.platform.Rivals;
+import org.justonce.fixture.Rivals;
 import org.justonce.provider.generic.GenericAccount;
 import org.justonce.stripe.StripeApi.Fault;
 import org.justonce.stripe.StripeApi.Response;

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.justonce.accounting.journal.Accountant;
-import org.justonce.application.TenantScope;
+import org.justonce.business.TenantScope;
 import org.justonce.order.TestedOrders;
 import org.justonce.provider.reconcile.TestedShop;
 import org.justonce.simulation.money.Dimensions.Day;

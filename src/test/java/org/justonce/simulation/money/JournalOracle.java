@@ -12,7 +12,7 @@ import org.justonce.accounting.journal.JournalEntry;
 import org.justonce.accounting.journal.Position;
 import org.justonce.accounting.journal.StatementFigure;
 import org.justonce.accounting.report.ReportPeriod;
-import org.justonce.application.TenantScope;
+import org.justonce.business.TenantScope;
 import org.justonce.simulation.money.Truth.Purpose;
 import org.justonce.simulation.money.Truth.TruePayment;
 

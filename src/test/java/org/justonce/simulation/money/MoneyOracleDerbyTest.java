@@ -2,8 +2,8 @@ package org.justonce.simulation.money;
 
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
-import org.justonce.platform.Migrated;
-import org.justonce.platform.OnDerby;
+import org.justonce.fixture.Migrated;
+import org.justonce.fixture.OnDerby;
 import org.justonce.provider.reconcile.TestedShop;
 
 /** Plays the first histories of {@link MoneyOracleTest} on Derby, with real time and random ids. */

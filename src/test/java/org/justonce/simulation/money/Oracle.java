@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.justonce.accounting.journal.JournalEntry;
 import org.justonce.admin.approval.TestedApprovalServices;
-import org.justonce.application.TenantScope;
+import org.justonce.business.TenantScope;
 import org.justonce.order.OrderStatus;
 import org.justonce.order.OrderView;
 import org.justonce.payment.PaymentView;

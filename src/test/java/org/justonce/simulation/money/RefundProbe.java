@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.justonce.application.TenantScope;
+import org.justonce.business.TenantScope;
 import org.justonce.order.TestedOrders;
 import org.justonce.order.UngatedCommands;
 import org.justonce.payment.Arrival;

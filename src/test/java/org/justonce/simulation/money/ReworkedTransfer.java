@@ -6,7 +6,7 @@ import jakarta.json.JsonObject;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Random;
-import org.justonce.application.TenantScope;
+import org.justonce.business.TenantScope;
 import org.justonce.correction.Correction;
 import org.justonce.correction.PaymentShare;
 import org.justonce.order.TestedOrders;

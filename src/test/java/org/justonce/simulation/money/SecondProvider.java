@@ -3,7 +3,7 @@ package org.justonce.simulation.money;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.justonce.application.TenantScope;
+import org.justonce.business.TenantScope;
 import org.justonce.order.TestedOrders;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Door;

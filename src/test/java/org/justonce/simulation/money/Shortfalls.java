@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.function.Supplier;
-import org.justonce.application.TenantScope;
+import org.justonce.business.TenantScope;
 import org.justonce.payment.AmountRule;
 import org.justonce.payment.PaymentView;
 import org.justonce.payment.receipt.Receipt;

@@ -12,7 +12,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.justonce.platform.Sha256;
+import org.justonce.text.Sha256;
 
 /**
  * The cheapest possible order with an idempotency key, as a benchmark baseline: it claims the key,

@@ -15,7 +15,7 @@ import java.sql.SQLException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.sql.DataSource;
-import org.justonce.platform.Sha256;
+import org.justonce.text.Sha256;
 
 /** The benchmark baseline's filter that authenticates API keys and caches their tenants. */
 @Provider

@@ -3,7 +3,7 @@ package org.justonce.it.archive.campaign;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.TransactionPhase;
-import org.justonce.platform.Outcome;
+import org.justonce.metrics.Outcome;
 
 /** The points of a first delivery, whose outcome is told inside its transaction. */
 @ApplicationScoped

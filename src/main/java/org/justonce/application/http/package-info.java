@@ -1,2 +1,0 @@
-/** The REST application, its error pages, file transfer and HTTP header validation. */
-package org.justonce.application.http;

@@ -1,2 +1,0 @@
-/** Starts and stops the periodic jobs that the features declare. */
-package org.justonce.application.job;

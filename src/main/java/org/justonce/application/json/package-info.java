@@ -1,2 +1,0 @@
-/** Strict reading of JSON requests into commands, with all errors at once. */
-package org.justonce.application.json;

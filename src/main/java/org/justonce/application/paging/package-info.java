@@ -1,2 +1,0 @@
-/** Lists that are filtered and read page by page. */
-package org.justonce.application.paging;

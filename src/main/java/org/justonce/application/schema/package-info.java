@@ -1,2 +1,0 @@
-/** Migrates the schema, checks the database at startup, and monitors its replication and disk. */
-package org.justonce.application.schema;

@@ -1,0 +1,2 @@
+/** Runs periodic work on the container's threads, such as purges and the check of the clock. */
+package org.justonce.background;

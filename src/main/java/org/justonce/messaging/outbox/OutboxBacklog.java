@@ -1,0 +1,125 @@
+package org.justonce.messaging.outbox;
+
+import jakarta.persistence.EntityManager;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.justonce.sql.Database;
+
+/**
+ * Finds the outbox events that can be sent next. A stream is a sequence of events that must be sent
+ * in order. Its head is an unsent event whose predecessor is sent or does not exist. A stream is
+ * left out while its head is claimed by a relay or parked (suspended) by an operator.
+ *
+ * <p>Derby locks the rows that it reads, and writers lock a stream from its head on. A query that
+ * locked an event while reading its predecessor would deadlock with them. So heads are searched
+ * without locks, and then confirmed by a query that reads one committed row at a time.
+ *
+ * <p>Transaction: the caller's.
+ */
+final class OutboxBacklog {
+
+  /**
+   * The CASE keeps the database from using the index on {@code sent_at} for the predecessor. That
+   * plan is slow when a large backlog is newer than the statistics.
+   */
+  private static final String HEADS =
+      """
+      SELECT head.id, head.stream, head.sequence FROM outbox head
+      WHERE head.sent_at IS NULL AND head.parked_at IS NULL AND %s
+        AND (head.claimed_until IS NULL OR head.claimed_until <= %s)
+        AND NOT EXISTS (SELECT 1 FROM outbox p WHERE p.stream = head.stream
+          AND p.sequence = head.sequence - 1 AND CASE WHEN p.sent_at IS NULL THEN 1 ELSE 0 END = 1)
+      ORDER BY head.sent_at, head.id""";
+
+  private static final String SELECT_EVENTS =
+      """
+      SELECT NEW org.justonce.messaging.outbox.WaitingEvent(
+        e.id, e.stream, e.sequence, e.type, e.payload, e.traceContext, e.createdAt), e.claimedBy
+      """;
+
+  /** Joins the heads, by the conditions of {@link #HEADS}, with the events of their streams. */
+  private static final String FROM_ALL_STREAMS =
+      """
+      FROM OutboxEvent head, OutboxEvent e
+      WHERE head.sentAt IS NULL AND head.parkedAt IS NULL AND head.id > :after
+        AND (head.claimedUntil IS NULL OR head.claimedUntil <= CURRENT_TIMESTAMP)
+        AND NOT EXISTS (SELECT p.id FROM OutboxEvent p WHERE p.stream = head.stream
+          AND p.sequence = head.sequence - 1 AND CASE WHEN p.sentAt IS NULL THEN 1 ELSE 0 END = 1)
+        AND %s AND e.stream = head.stream AND e.sequence >= head.sequence
+      ORDER BY head.sentAt, head.id, e.sequence""";
+
+  /** Includes the head's predecessor if it is unsent. */
+  private static final String FROM_ONE_STREAM =
+      """
+      FROM OutboxEvent e WHERE e.stream = :stream AND e.sequence BETWEEN :predecessor AND :last
+        AND (e.sequence <> :predecessor OR e.sentAt IS NULL)
+      ORDER BY e.sequence""";
+
+  private record Head(String id, String stream, int sequence) {}
+
+  private final EntityManager entityManager;
+  private final Database database;
+  private final EventOwner application;
+
+  OutboxBacklog(EntityManager entityManager, Database database, EventOwner application) {
+    this.entityManager = entityManager;
+    this.database = database;
+    this.application = application;
+  }
+
+  /**
+   * Reads this application's streams whose head has a greater id than {@code after}. A database
+   * that would sort the whole backlog for a join reads them one by one.
+   *
+   * @return at most {@code limit} pairs of a {@link WaitingEvent} and its {@code claimedBy}
+   */
+  List<Object[]> events(String after, int limit) {
+    if (!database.sortsBeforeLimit()) {
+      String from = FROM_ALL_STREAMS.formatted(application.ownershipCondition("head.claimedBy"));
+      return entityManager
+          .createQuery(SELECT_EVENTS + from, Object[].class)
+          .setParameter("after", after)
+          .setMaxResults(limit)
+          .getResultList();
+    }
+    List<Object[]> rows = new ArrayList<>();
+    for (Head head : heads("head.id > ? AND " + isOwnHead(), after, limit)) {
+      if (rows.size() < limit) {
+        rows.addAll(eventsFrom(head, limit - rows.size()));
+      }
+    }
+    return rows;
+  }
+
+  /** Returns the lowest id below {@code before} of a head that another application must send. */
+  Optional<String> firstHeadOfOthers(String before) {
+    return heads("head.id < ? AND NOT " + isOwnHead(), before, 1).stream()
+        .map(Head::id)
+        .findFirst();
+  }
+
+  private String isOwnHead() {
+    return application.ownershipCondition("head.claimed_by");
+  }
+
+  private List<Head> heads(String condition, String id, int limit) {
+    return database.readWithoutWaiting(
+        HEADS.formatted(condition, database.now()) + database.firstRows(limit),
+        row -> new Head(row.getString(1), row.getString(2), row.getInt(3)),
+        id);
+  }
+
+  /** Returns nothing if the event was a head only by a change that has been rolled back since. */
+  private List<Object[]> eventsFrom(Head head, int limit) {
+    List<Object[]> rows =
+        entityManager
+            .createQuery(SELECT_EVENTS + FROM_ONE_STREAM, Object[].class)
+            .setParameter("stream", head.stream())
+            .setParameter("predecessor", head.sequence() - 1)
+            .setParameter("last", (int) Math.min(head.sequence() - 1L + limit, Integer.MAX_VALUE))
+            .getResultList();
+    boolean isHead = !rows.isEmpty() && ((WaitingEvent) rows.get(0)[0]).id().equals(head.id());
+    return isHead ? rows : List.of();
+  }
+}

@@ -1,0 +1,253 @@
+package org.justonce.messaging.outbox;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.justonce.dialect.StoreFailure;
+import org.justonce.log.CallContext;
+import org.justonce.log.Log;
+import org.justonce.messaging.jms.TransactedSender;
+import org.justonce.sql.Database;
+import org.justonce.throttle.Pace;
+
+/** One relay of a node: claims streams of the outbox, sends them, and marks what was sent. */
+final class Relay {
+
+  /**
+   * A batch begins where the one before has ended, since walking over what was just sent costs more
+   * and more. But after so long, or so many, it begins at the start, since events wait there whose
+   * transactions have lasted longer than those of others. A pass in which all belongs to others is
+   * the last.
+   */
+  private static final Duration PASS = Duration.ofMillis(500);
+
+  private static final int BATCHES_OF_A_PASS = 50;
+
+  private static final Duration GATHERING_FOR_AN_EVENT = Duration.ofMillis(5);
+  private static final Duration LONGEST_GATHERING = Duration.ofMillis(100);
+
+  private static final Duration REPORT_INTERVAL = Duration.ofMinutes(1);
+
+  /** How long a broker that answered counts as reachable without another look. */
+  private static final Duration LOOK_INTERVAL = Duration.ofSeconds(5);
+
+  private static final Log LOG = Log.of(Relay.class);
+
+  private final OutboxScanCursor start = new OutboxScanCursor();
+  private final String owner;
+  private final OutboxClaims claims;
+
+  private final Database database;
+  private final TransactedSender sender;
+  private final String topic;
+  private final Duration claim;
+  private final int batch;
+  private final Pace pace;
+  private volatile boolean brokerIsDoubtful = true;
+  private volatile boolean isSending;
+  private volatile long sendingEndsAt;
+  private int sentInRun;
+  private long lookedAt;
+  private boolean hasReported;
+  private long reportedAt;
+
+  /**
+   * @param owner 1 to 36 characters, unlike any other
+   * @param claim how long no other relay sends what this one has claimed; whole seconds, 1 or more
+   * @param batch events that are claimed at once, above 0
+   * @param pace is told how late events are while more wait than are claimed at once
+   */
+  Relay(
+      String owner,
+      OutboxClaims claims,
+      Database database,
+      TransactedSender sender,
+      String topic,
+      Duration claim,
+      int batch,
+      Pace pace) {
+    this.owner = owner;
+    this.claims = claims;
+
+    this.database = database;
+    this.sender = sender;
+    this.topic = topic;
+    this.claim = claim;
+    this.batch = batch;
+    this.pace = pace;
+  }
+
+  /**
+   * Sends what waits.
+   *
+   * <p>What was sent but not marked, because the process has ended or the database has failed in
+   * between, is sent again by whoever claims it next, under the same duplicate id.
+   *
+   * <p>An event that the broker refuses holds up its own stream only. It rests until the claim is
+   * over or an operator retries it, so that it does not take the place of others; if nothing else
+   * waits, it is tried again at the next run.
+   *
+   * <p>Transaction: none may be active; claims and marks have their own.
+   *
+   * @throws jakarta.jms.JMSRuntimeException when the broker cannot be reached; what it has taken is
+   *     marked, and the rest is given back. As long as it cannot be reached, nothing is claimed
+   * @throws jakarta.persistence.PersistenceException when the database fails
+   */
+  void run() {
+    sentInRun = 0;
+    boolean isDone = false;
+    try {
+      relayAll();
+      isDone = true;
+
+    } finally {
+      pace.isLevel();
+      if (!isDone) {
+
+        start.requestFullScan();
+      }
+    }
+  }
+
+  /**
+   * How long at most to let events gather before the next run. A run costs two commits and a write
+   * of the broker, however few it sends. So the more the last one has sent the longer, up to 100
+   * ms; after a single event not at all.
+   */
+  Duration gathering() {
+    Duration pause = GATHERING_FOR_AN_EVENT.multipliedBy(Math.max(0, sentInRun - 1));
+    return pause.compareTo(LONGEST_GATHERING) < 0 ? pause : LONGEST_GATHERING;
+  }
+
+  /** The next run finds also what has waited for long, as an event does that was parked. */
+  void lookFromTheFirst() {
+    start.requestFullScan();
+  }
+
+  /** The next runs find this event, however old its id is. */
+  void lookBackTo(String eventId) {
+    start.include(eventId);
+  }
+
+  private void relayAll() {
+    if (brokerIsDoubtful || System.nanoTime() - lookedAt >= LOOK_INTERVAL.toNanos()) {
+      lookForBroker();
+    }
+    String begin = start.next();
+    String from = begin;
+    long beganAt = System.nanoTime();
+    boolean hasClaimed = false;
+    for (int batches = 1; !Thread.currentThread().isInterrupted(); batches++) {
+
+      OutboxClaims.Claimed claimed = relayBatch(from);
+      hasClaimed |= !claimed.streams().isEmpty();
+      boolean more = claimed.seen() == batch;
+      boolean isLongPass = System.nanoTime() - beganAt >= PASS.toNanos();
+      if (more && !isLongPass && batches % BATCHES_OF_A_PASS != 0) {
+        from = claimed.last();
+      } else if (hasClaimed && (more || !from.equals(begin))) {
+        from = begin;
+        beganAt = System.nanoTime();
+        hasClaimed = false;
+      } else {
+        return;
+      }
+    }
+  }
+
+  /**
+   * Whether the broker could be reached when it was needed or looked for last, and takes what it is
+   * sent: one whose disk is full lets its senders wait without end.
+   */
+  boolean reachesBroker() {
+    boolean hangs = isSending && System.nanoTime() - sendingEndsAt > 0;
+    return !brokerIsDoubtful && !hangs;
+  }
+
+  private void lookForBroker() {
+    try {
+      sender.probe(topic, brokerIsDoubtful);
+    } catch (RuntimeException e) {
+      brokerIsDoubtful = true;
+      throw e;
+    }
+    brokerIsDoubtful = false;
+    lookedAt = System.nanoTime();
+  }
+
+  private OutboxClaims.Claimed relayBatch(String from) {
+    long deadline = System.nanoTime() + claim.toNanos();
+    OutboxClaims.Claimed claimed = claim(from);
+    pace.isWorking(claimed.seen() == batch ? claimed.late() : Duration.ZERO);
+    if (!claimed.streams().isEmpty()) {
+      settle(send(claimed.streams(), deadline), claimed.seen() == batch);
+    }
+    return claimed;
+  }
+
+  /** Marks what was sent, and gives the rest back; what was refused rests if others may wait. */
+  private void settle(TransactedSender.Result<WaitingEvent> result, boolean mayOthersWait) {
+    if (!result.sent().isEmpty()) {
+      claims.markSent(result.sent());
+      sentInRun += result.sent().size();
+    }
+    List<WaitingEvent> back = new ArrayList<>(result.left());
+    List<WaitingEvent> refused =
+        result.rejected().stream().map(TransactedSender.Rejection::item).toList();
+    if (result.sent().isEmpty() && !mayOthersWait) {
+      back.addAll(refused);
+    } else if (!refused.isEmpty()) {
+      claims.rest(owner, refused);
+    }
+    if (!back.isEmpty()) {
+      claims.release(owner, back);
+    }
+    report(result.rejected());
+    if (result.failure().isPresent()) {
+      brokerIsDoubtful = true;
+      throw result.failure().get();
+    }
+  }
+
+  private TransactedSender.Result<WaitingEvent> send(
+      List<List<WaitingEvent>> streams, long deadline) {
+    sendingEndsAt = deadline;
+    isSending = true;
+    try {
+      return sender.send(streams, event -> event.to(topic, event.id()), deadline);
+    } finally {
+      isSending = false;
+    }
+  }
+
+  /** Tried again and again, but told of now and then. */
+  private void report(List<TransactedSender.Rejection<WaitingEvent>> refused) {
+    if (!refused.isEmpty()
+        && (!hasReported || System.nanoTime() - reportedAt >= REPORT_INTERVAL.toNanos())) {
+      hasReported = true;
+      reportedAt = System.nanoTime();
+      TransactedSender.Rejection<WaitingEvent> first = refused.get(0);
+      String text =
+          "The broker refuses events, for example %s (%s): %s. Later events of the same streams wait"
+              .formatted(first.item().id(), first.item().type(), first.reason());
+      first
+          .item()
+          .trace()
+          .map(CallContext::ofWork)
+          .orElseGet(CallContext::ofWork)
+          .run(() -> LOG.warn(text));
+    }
+  }
+
+  /** Rows that a transaction has locked for long are left to the next run. */
+  private OutboxClaims.Claimed claim(String from) {
+    try {
+      return claims.claim(owner, claim, from, batch);
+    } catch (RuntimeException e) {
+      if (database.classify(e) != StoreFailure.BUSY) {
+        throw e;
+      }
+      return new OutboxClaims.Claimed(List.of(), 0, OutboxClaims.START);
+    }
+  }
+}

@@ -1,0 +1,87 @@
+package org.justonce.messaging.outbox;
+
+import jakarta.annotation.Resource;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.event.TransactionPhase;
+import jakarta.transaction.Status;
+import jakarta.transaction.Synchronization;
+import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BinaryOperator;
+import org.justonce.background.WakeUp;
+import org.justonce.container.NodeSingleton;
+
+/** Wakes the relay of this node as soon as an event is committed, or retried, here. */
+@NodeSingleton
+public class RelayWakeUp {
+  private static final BinaryOperator<String> SMALLER =
+      BinaryOperator.minBy(Comparator.nullsLast(Comparator.<String>naturalOrder()));
+
+  @Resource private TransactionSynchronizationRegistry transactions;
+
+  private final WakeUp wakeUp = new WakeUp();
+  private final AtomicBoolean hasRetried = new AtomicBoolean();
+  private final AtomicLong events = new AtomicLong();
+  private final AtomicReference<String> smallestId = new AtomicReference<>();
+
+  /** For the container. */
+  RelayWakeUp() {}
+
+  public RelayWakeUp(TransactionSynchronizationRegistry transactions) {
+    this.transactions = transactions;
+  }
+
+  /**
+   * An event was appended to the outbox; it is time to send it if this transaction commits.
+   *
+   * <p>Transaction: mandatory.
+   */
+  public void afterCommit(String eventId) {
+    if (transactions.getTransactionStatus() != Status.STATUS_ACTIVE) {
+      return;
+    }
+    transactions.registerInterposedSynchronization(
+        new Synchronization() {
+          @Override
+          public void beforeCompletion() {}
+
+          @Override
+          public void afterCompletion(int status) {
+            if (status == Status.STATUS_COMMITTED) {
+              smallestId.accumulateAndGet(eventId, SMALLER);
+              events.incrementAndGet();
+              wakeUp.now();
+            }
+          }
+        });
+  }
+
+  void retried(@Observes(during = TransactionPhase.AFTER_SUCCESS) EventRetried event) {
+    hasRetried.set(true);
+    wakeUp.now();
+  }
+
+  /** Whether events were retried here since this was asked last; they may be old. */
+  boolean takeRetried() {
+    return hasRetried.getAndSet(false);
+  }
+
+  /** The smallest id of the events that were committed here since this was asked last. */
+  Optional<String> takeSmallestId() {
+    return Optional.ofNullable(smallestId.getAndSet(null));
+  }
+
+  /** A pause that ends when no more events are committed here. */
+  BatchLinger gathering() {
+    return new BatchLinger(events::get, System::nanoTime, TimeUnit.NANOSECONDS::sleep);
+  }
+
+  WakeUp wakeUp() {
+    return wakeUp;
+  }
+}

@@ -1,0 +1,2 @@
+/** Starts and stops the periodic jobs that the features declare. */
+package org.justonce.node.job;

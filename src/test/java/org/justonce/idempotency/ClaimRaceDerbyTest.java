@@ -1,6 +1,0 @@
-package org.justonce.idempotency;
-
-import org.justonce.platform.OnDerby;
-
-@OnDerby
-class ClaimRaceDerbyTest extends ClaimRaceContract {}

@@ -1,6 +1,0 @@
-package org.justonce.idempotency;
-
-import org.justonce.platform.OnPostgres;
-
-@OnPostgres
-class LeasePostgresTest extends SkippingLeaseContract {}

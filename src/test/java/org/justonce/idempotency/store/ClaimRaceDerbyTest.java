@@ -1,0 +1,6 @@
+package org.justonce.idempotency.store;
+
+import org.justonce.fixture.OnDerby;
+
+@OnDerby
+class ClaimRaceDerbyTest extends ClaimRaceContract {}

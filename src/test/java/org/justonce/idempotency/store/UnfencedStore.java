@@ -1,0 +1,42 @@
+package org.justonce.idempotency.store;
+
+import jakarta.annotation.Priority;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Alternative;
+import jakarta.inject.Inject;
+import jakarta.interceptor.Interceptor;
+import java.util.Collection;
+import java.util.List;
+import org.justonce.sql.Database;
+
+/** Lets a claim complete its key also when another claim has it by then. */
+@Alternative
+@Priority(Interceptor.Priority.APPLICATION)
+@ApplicationScoped
+public class UnfencedStore extends JpaIdempotencyStore {
+
+  @Inject private Database database;
+
+  @Override
+  public boolean complete(KeyClaim claim, StoredAnswer answer) {
+    return database.execute(
+            """
+            UPDATE idempotency_record
+            SET state = 'COMPLETED', owner = NULL, lease_until = NULL, status = ?, headers = ?,
+              body = ?, completed_at = %s
+            WHERE tenant = ? AND idempotency_key = ?"""
+                .formatted(database.now()),
+            answer.status(),
+            answer.headersAsText(),
+            answer.body(),
+            claim.id().tenant(),
+            claim.id().key())
+        == 1;
+  }
+
+  @Override
+  public List<KeyClaim> renew(Collection<KeyClaim> claims) {
+    super.renew(claims);
+    return List.of();
+  }
+}

@@ -1,0 +1,120 @@
+package org.justonce.library.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import jakarta.ws.rs.core.Application;
+import jakarta.ws.rs.ext.Provider;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.example.notes.NoteResource;
+import org.example.notes.NotesApplication;
+import org.example.notes.listing.ForgetfulApplication;
+import org.example.notes.mail.MailResource;
+import org.example.stock.odd.ListingApplication;
+import org.example.stock.web.PlainResource;
+import org.junit.jupiter.api.Test;
+import org.justonce.entry.ThrowableMapper;
+import org.justonce.idempotency.AnswerRecorder;
+import org.justonce.library.LibraryFeature;
+
+/** Tests the check for library providers that a JAX-RS application fails to register. */
+class ListedClassesTest {
+
+  private static final List<String> PROVIDERS =
+      LibraryFeature.PROVIDERS.stream().map(Class::getName).toList();
+
+  abstract static class WithoutServiceLoading extends Application {
+    @Override
+    public Map<String, Object> getProperties() {
+      return Map.of(ListedClasses.LOAD_SERVICES, false);
+    }
+  }
+
+  /** Registers all providers through the feature. */
+  public static class WithFeature extends WithoutServiceLoading {
+    @Override
+    public Set<Class<?>> getClasses() {
+      return Set.of(NoteResource.class, LibraryFeature.class);
+    }
+  }
+
+  /** Relies on class scanning, which does not find the library outside a WAR. */
+  public static class WithScanning extends WithoutServiceLoading {}
+
+  /** Lists a resource whose sub-resource is protected by {@code @Idempotent}. */
+  public static class WithLocator extends WithoutServiceLoading {
+    @Override
+    public Set<Class<?>> getClasses() {
+      return Set.of(PlainResource.class);
+    }
+  }
+
+  /** Lists no protected resource, but a provider that has {@code @Idempotent} as its binding. */
+  public static class Unprotected extends WithoutServiceLoading {
+    @Override
+    public Set<Class<?>> getClasses() {
+      return Set.of(MailResource.class, AnswerRecorder.class);
+    }
+  }
+
+  /** Lists a protected resource as a singleton instance. */
+  public static class WithSingleton extends WithoutServiceLoading {
+    @Override
+    @SuppressWarnings("deprecation") // servers still support getSingletons
+    public Set<Object> getSingletons() {
+      return Set.of(new NoteResource());
+    }
+  }
+
+  @Test
+  void anApplicationThatListsOnlySingletonsLacksAllProviders() {
+    assertThat(ListedClasses.missingProvidersIn(Set.of(WithSingleton.class))).isEqualTo(PROVIDERS);
+  }
+
+  @Test
+  void anApplicationWithUnlistedProtectedOperationsLacksAllProviders() {
+    assertThat(ListedClasses.missingProvidersIn(Set.of(WithScanning.class))).isEqualTo(PROVIDERS);
+    assertThat(ListedClasses.missingProvidersIn(Set.of(WithLocator.class))).isEqualTo(PROVIDERS);
+  }
+
+  @Test
+  void aListWithAProtectedResourceLacksTheProvidersThatItDoesNotName() {
+    assertThat(ListedClasses.missingProvidersIn(Set.of(ForgetfulApplication.class)))
+        .hasSize(PROVIDERS.size() - 1)
+        .doesNotContain(AnswerRecorder.class.getName());
+  }
+
+  @Test
+  void anApplicationWithoutAListOrWithoutProtectedResourcesLacksNone() {
+    assertThat(ListedClasses.missingProvidersIn(Set.of(NotesApplication.class))).isEmpty();
+    assertThat(ListedClasses.missingProvidersIn(Set.of(Unprotected.class))).isEmpty();
+  }
+
+  @Test
+  void anApplicationThatLoadsOrListsTheFeatureLacksNoProvider() {
+    assertThat(
+            ListedClasses.missingProvidersIn(Set.of(ListingApplication.class, WithFeature.class)))
+        .isEmpty();
+  }
+
+  @Test
+  void theFeatureListsEveryProviderOfTheLibrary() {
+    assertThat(
+            new ClassFileImporter()
+                    .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+                    .importPackages(
+                        "org.justonce.idempotency",
+                        "org.justonce.library",
+                        "org.justonce.messaging",
+                        "org.justonce.platform")
+                    .stream()
+                    .filter(type -> type.isAnnotatedWith(Provider.class))
+                    .filter(type -> !type.isEquivalentTo(ThrowableMapper.class))
+                    .map(JavaClass::getName))
+        .containsExactlyInAnyOrderElementsOf(PROVIDERS);
+  }
+}
