@@ -162,7 +162,7 @@ exec_development_server() {
   unset MVNW_USERNAME MVNW_PASSWORD MVNW_REPOURL || :
   project="${0%/*}"
   (cd "$project" && "$JAVACCMD" -J-XX:TieredStopAtLevel=1 -d .mvn/target \
-    -sourcepath "src/launcher/java:src/main/java" src/launcher/java/org/justonce/launcher/DevelopmentServer.java)
+    -sourcepath "src/launcher/java:src/settings/java" src/launcher/java/org/justonce/launcher/DevelopmentServer.java)
   exec "$JAVACMD" -XX:TieredStopAtLevel=1 -Xmx32m -classpath "$project/.mvn/target" org.justonce.launcher.DevelopmentServer \
     "$project" "$MAVEN_HOME/bin/$MVN_CMD" "$@"
 }

@@ -10,11 +10,12 @@ import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import java.beans.Introspector;
 import java.io.File;
@@ -38,7 +39,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.justonce.it.rig.ProductSources;
+import org.justonce.fixture.ProductSources;
+import org.justonce.library.DelegatingResource;
 
 /** Who may use whom, and what may stand in the archive. The classes are read once. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -46,51 +48,86 @@ class ArchitectureTest {
 
   private static final String ROOT = "org.justonce.";
 
+  /** Stands for all of {@link #FOUNDATION_ROOMS} in the table. */
+  private static final String FOUNDATION = "foundation";
+
+  /** The library's packages below its two layers. */
+  private static final Set<String> FOUNDATION_ROOMS =
+      Set.of(
+          "container",
+          "text",
+          "dialect",
+          "log",
+          "metrics",
+          "sql",
+          "transaction",
+          "background",
+          "throttle",
+          "problem",
+          "http",
+          "platform");
+
+  /** The library's packages whose types have names that hosts rely on, and so cannot move. */
+  private static final Set<String> API_PACKAGES =
+      Set.of("idempotency", "messaging", "library", "platform");
+
   /** Each package, with those below it, and the packages that it may use beside itself. */
   private static final Map<String, Set<String>> ROOMS =
       Map.ofEntries(
-          entry("platform", Set.of()),
+          // The library.
+          entry("container", Set.of()),
+          entry("text", Set.of()),
+          entry("dialect", Set.of("container", "text")),
+          entry("log", Set.of("dialect", "text")),
+          entry("metrics", Set.of("log")),
+          entry("sql", Set.of("container", "dialect", "log")),
+          entry("transaction", Set.of("container", "log")),
+          entry("background", Set.of("dialect", "log", "metrics", "sql")),
+          entry("throttle", Set.of("container")),
+          entry("problem", Set.of("platform")),
+          entry(
+              "http",
+              Set.of("container", "dialect", "log", "platform", "problem", "text", "transaction")),
+          entry("platform", Set.of("dialect", "http", "log", "problem", "sql", "text")),
+          entry("idempotency", Set.of(FOUNDATION)),
+          entry("messaging", Set.of(FOUNDATION)),
+          entry("library", Set.of("idempotency", "messaging", FOUNDATION)),
+          // The other modules.
+          entry("business", Set.of(FOUNDATION)),
+          entry("host", Set.of("idempotency", "messaging", FOUNDATION)),
           entry("setting", Set.of()),
           entry("launcher", Set.of("setting")),
-          entry("outbound", Set.of("application", "setting", "platform")),
+          entry("outbound", Set.of("node", "setting", FOUNDATION)),
           entry("adapter", Set.of()),
           entry("driver", Set.of()),
           entry("client", Set.of()),
           entry("demo", Set.of("client")),
-          entry("application", Set.of("setting", "platform")),
-          entry("security", Set.of("setting", "outbound", "application", "platform")),
-          entry("recovery", Set.of("application", "setting", "platform")),
-          entry("idempotency", Set.of("platform")),
+          entry("node", Set.of("setting", "business", FOUNDATION)),
+          entry("security", Set.of("setting", "outbound", "node", "business", FOUNDATION)),
+          entry("recovery", Set.of("node", "setting", FOUNDATION)),
           entry(
               "gateway",
-              Set.of("application", "setting", "outbound", "idempotency", "security", "platform")),
-          entry("messaging", Set.of("platform")),
-          entry("broker", Set.of("application", "setting", "messaging", "platform")),
-          entry("library", Set.of("idempotency", "messaging", "platform")),
-          entry("portability", Set.of("platform")),
-          entry("spreadsheet", Set.of("platform")),
-          entry("reply", Set.of("setting", "application", "messaging", "platform")),
+              Set.of("node", "setting", "outbound", "idempotency", "security", FOUNDATION)),
+          entry("broker", Set.of("library", "node", "setting", "messaging", FOUNDATION)),
+          entry("otherservers", Set.of(FOUNDATION)),
+          entry("spreadsheet", Set.of(FOUNDATION)),
+          entry("reply", Set.of("setting", "node", "messaging", FOUNDATION)),
           entry(
               "catalogue",
               Set.of(
                   "spreadsheet",
                   "reply",
-                  "application",
-                  "platform",
+                  "node",
+                  "business",
+                  FOUNDATION,
                   "security",
                   "messaging",
                   "idempotency")),
           entry(
               "productfiles",
-              Set.of(
-                  "catalogue",
-                  "spreadsheet",
-                  "security",
-                  "idempotency",
-                  "application",
-                  "platform")),
-          entry("payment", Set.of("application", "platform")),
-          entry("accounting", Set.of("payment", "recovery", "application", "platform")),
+              Set.of("catalogue", "spreadsheet", "security", "idempotency", "node", FOUNDATION)),
+          entry("payment", Set.of("node", "business", FOUNDATION)),
+          entry("accounting", Set.of("payment", "recovery", "node", "business", FOUNDATION)),
           entry(
               "order",
               Set.of(
@@ -103,8 +140,9 @@ class ArchitectureTest {
                   "messaging",
                   "idempotency",
                   "security",
-                  "application",
-                  "platform")),
+                  "node",
+                  "business",
+                  FOUNDATION)),
           entry(
               "refund",
               Set.of(
@@ -114,10 +152,11 @@ class ArchitectureTest {
                   "catalogue",
                   "idempotency",
                   "security",
-                  "application",
-                  "platform")),
-          entry("correction", Set.of("order", "payment", "application", "platform")),
-          entry("upgrade", Set.of("order", "accounting", "payment", "application", "platform")),
+                  "node",
+                  "business",
+                  FOUNDATION)),
+          entry("correction", Set.of("order", "payment", "node", "business", FOUNDATION)),
+          entry("upgrade", Set.of("order", "accounting", "payment", "node", FOUNDATION)),
           entry(
               "provider",
               Set.of(
@@ -132,8 +171,9 @@ class ArchitectureTest {
                   "messaging",
                   "idempotency",
                   "security",
-                  "application",
-                  "platform")),
+                  "node",
+                  "business",
+                  FOUNDATION)),
           entry(
               "endpoint",
               Set.of(
@@ -143,8 +183,9 @@ class ArchitectureTest {
                   "messaging",
                   "idempotency",
                   "security",
-                  "application",
-                  "platform")),
+                  "node",
+                  "business",
+                  FOUNDATION)),
           entry(
               "admin",
               Set.of(
@@ -163,10 +204,11 @@ class ArchitectureTest {
                   "messaging",
                   "idempotency",
                   "security",
-                  "application",
-                  "platform")),
+                  "node",
+                  "business",
+                  FOUNDATION)),
           entry(
-              "web",
+              "entry",
               Set.of(
                   "accounting",
                   "payment",
@@ -176,8 +218,9 @@ class ArchitectureTest {
                   "order",
                   "idempotency",
                   "security",
-                  "application",
-                  "platform")),
+                  "node",
+                  "business",
+                  FOUNDATION)),
           entry(
               "inquiry",
               Set.of(
@@ -186,8 +229,9 @@ class ArchitectureTest {
                   "payment",
                   "order",
                   "security",
-                  "application",
-                  "platform")),
+                  "node",
+                  "business",
+                  FOUNDATION)),
           entry(
               "console",
               Set.of(
@@ -210,16 +254,18 @@ class ArchitectureTest {
                   "messaging",
                   "idempotency",
                   "security",
-                  "application",
-                  "platform")));
+                  "node",
+                  "business",
+                  FOUNDATION)));
 
   /**
    * Of this package others may use the annotation only, but for those who operate it, the gateway,
-   * and the library, which sets it up.
+   * and the library and its host, which set it up.
    */
   private static final String ANNOTATION_ONLY = "idempotency";
 
-  private static final Set<String> OPERATORS = Set.of("admin", "console", "gateway", "library");
+  private static final Set<String> OPERATORS =
+      Set.of("admin", "console", "gateway", "library", "host");
 
   private static final List<String> MONEY_LAYERS =
       List.of("payment", "accounting", "order", "refund", "correction", "upgrade");
@@ -236,8 +282,8 @@ class ArchitectureTest {
       Map.of(
           "endpoint",
           ROOT + "idempotency.ShownOnce",
-          "web",
-          ROOT + "idempotency.UnprotectedCalls",
+          "entry",
+          ROOT + "idempotency.admission.UnprotectedCalls",
           "productfiles",
           ROOT + "idempotency.IdempotencyProblem",
           "refund",
@@ -245,7 +291,7 @@ class ArchitectureTest {
 
   private final JavaClasses main =
       new ClassFileImporter()
-          .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+          .withImportOption(ProductSources.withoutTests())
           .importPackages("org.justonce");
 
   @Test
@@ -267,7 +313,7 @@ class ArchitectureTest {
         Pattern.compile(
             "(INSERT INTO|UPDATE|DELETE FROM)\\s+(payment|money_back|reversal_share|pending_refund)\\b",
             Pattern.CASE_INSENSITIVE);
-    Path root = Path.of("src/main/java/org/justonce");
+    Path root = Path.of("src/server/java/org/justonce");
     Set<String> writers = new TreeSet<>();
     try (Stream<Path> files = Files.walk(root)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
@@ -279,9 +325,25 @@ class ArchitectureTest {
     assertThat(writers).containsExactly("payment");
   }
 
+  /** An API package both calls the packages that do its work, and has the types that they use. */
   @Test
   void noPackagesFormACycle() {
-    SlicesRuleDefinition.slices().matching(ROOT + "(**)").should().beFreeOfCycles().check(main);
+    SliceAssignment packages =
+        new SliceAssignment() {
+          @Override
+          public SliceIdentifier getIdentifierOf(JavaClass type) {
+            String name = type.getPackageName();
+            return !name.startsWith(ROOT) || API_PACKAGES.contains(name.substring(ROOT.length()))
+                ? SliceIdentifier.ignore()
+                : SliceIdentifier.of(name);
+          }
+
+          @Override
+          public String getDescription() {
+            return "packages";
+          }
+        };
+    SlicesRuleDefinition.slices().assignedFrom(packages).should().beFreeOfCycles().check(main);
   }
 
   @Test
@@ -297,15 +359,16 @@ class ArchitectureTest {
 
   @ParameterizedTest
   @CsvSource({
-    "security, platform",
-    "idempotency, platform",
-    "messaging, platform",
+    "security, foundation",
+    "idempotency, foundation",
+    "messaging, foundation",
     "accounting, payment",
     "order, accounting",
     "refund, order",
     "correction, order",
     "upgrade, accounting",
-    "order, platform",
+    "order, foundation",
+    "sql, dialect",
     "order, catalogue",
     "order, messaging",
     "order, idempotency",
@@ -314,12 +377,12 @@ class ArchitectureTest {
     "provider, messaging",
     "admin, order",
     "admin, idempotency",
-    "admin, platform",
-    "application, platform",
-    "security, application",
+    "admin, foundation",
+    "node, foundation",
+    "security, node",
     "reply, messaging",
     "order, reply",
-    "order, application",
+    "order, node",
     "console, admin"
   })
   void aNarrowerTableFails(String room, String without) {
@@ -348,7 +411,7 @@ class ArchitectureTest {
     ArchRule rule =
         noClasses()
             .that()
-            .resideInAPackage(ROOT + "idempotency")
+            .resideInAPackage(ROOT + "idempotency..")
             .should()
             .callMethod(Instant.class, "now")
             .orShould()
@@ -386,7 +449,7 @@ class ArchitectureTest {
         .dependOnClassesThat()
         .resideInAPackage("jakarta.json..")
         .check(main);
-    try (Stream<Path> files = Files.walk(Path.of("src/main/webapp"))) {
+    try (Stream<Path> files = Files.walk(Path.of("src/server/webapp"))) {
       String jsonAccess = "(?<!chart)\\.json\\(|\\.(get\\w*|isNull|containsKey)\\('";
       assertThat(files.filter(file -> file.toString().endsWith(".xhtml")))
           .isNotEmpty()
@@ -398,34 +461,13 @@ class ArchitectureTest {
     final Object array = jakarta.json.Json.createArrayBuilder();
   }
 
-  /** They are to be used without this application's business and its way to authenticate. */
-  @ParameterizedTest
-  @ValueSource(strings = {"idempotency", "messaging"})
-  void theLayersKnowNeitherBusinessNorSecurity(String layer) {
-    noClasses()
-        .that()
-        .resideInAnyPackage(ROOT + layer, ROOT + "platform")
-        .should()
-        .dependOnClassesThat()
-        .resideInAnyPackage(
-            ROOT + "payment..",
-            ROOT + "order..",
-            ROOT + "provider..",
-            ROOT + "admin..",
-            ROOT + "console..",
-            ROOT + "application..",
-            ROOT + "catalogue",
-            ROOT + "security",
-            ROOT + "broker")
-        .check(main);
-  }
-
   /** The libraries keep their startup beans, because hosts may depend on them by name. */
   @Test
   void theApplicationDeclaresPeriodicJobsOnlyOnTheJobSchedule() {
-    assertThat(main.get(ROOT + "platform.PeriodicWork").getDirectDependenciesToSelf())
+    assertThat(main.get(ROOT + "background.PeriodicWork").getDirectDependenciesToSelf())
         .extracting(use -> use.getOriginClass().getPackageName().substring(ROOT.length()))
-        .containsOnly("application.job", "platform", "idempotency", "messaging");
+        .map(name -> name.replaceFirst("^(idempotency|messaging)\\..*", "$1"))
+        .containsOnly("node.job", "background", "idempotency", "messaging");
     noClasses()
         .should()
         .dependOnClassesThat()
@@ -452,7 +494,7 @@ class ArchitectureTest {
   void onlyTheLogWritesToTheServersLog() {
     noClasses()
         .that()
-        .doNotHaveFullyQualifiedName(ROOT + "platform.Log")
+        .doNotHaveFullyQualifiedName(ROOT + "log.Log")
         .and()
         // it speaks before there is a server
         .doNotHaveFullyQualifiedName(ROOT + "launcher.Launcher")
@@ -466,9 +508,7 @@ class ArchitectureTest {
         .doNotHaveFullyQualifiedName(ROOT + "demo.Sample")
         .and()
         .doNotHaveFullyQualifiedName(ROOT + "demo.Sandbox")
-        .and(
-            describe(
-                "are no part of it", type -> !type.getName().startsWith(ROOT + "platform.Log$")))
+        .and(describe("are no part of it", type -> !type.getName().startsWith(ROOT + "log.Log$")))
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage("java.util.logging", "org.slf4j..")
@@ -479,7 +519,7 @@ class ArchitectureTest {
         .orShould()
         .accessField(System.class, "err")
         .check(main);
-    assertThat(main.get(ROOT + "platform.Log").getDirectDependenciesFromSelf())
+    assertThat(main.get(ROOT + "log.Log").getDirectDependenciesFromSelf())
         .anyMatch(d -> d.getTargetClass().getPackageName().equals("java.util.logging"));
   }
 
@@ -495,7 +535,7 @@ class ArchitectureTest {
     Pattern use =
         Pattern.compile(
             "(?<!action=\")#\\{[^}]*\\.(%s)\\b(?!\\()".formatted(String.join("|", properties)));
-    try (Stream<Path> files = Files.walk(Path.of("src/main/webapp"))) {
+    try (Stream<Path> files = Files.walk(Path.of("src/server/webapp"))) {
       for (Path page : files.filter(file -> file.toString().endsWith(".xhtml")).toList()) {
         assertThat(use.matcher(Files.readString(page)).results().map(found -> found.group(1)))
             .as("%s", page)
@@ -590,34 +630,41 @@ class ArchitectureTest {
   }
 
   @Test
-  void everyPackageSaysWhatLivesInIt() {
+  void everyPackageIsInOneModuleAndSaysWhatLivesInIt() {
     for (String room : ROOMS.keySet()) {
-      String folder = ProductSources.OUTSIDE_WAR.contains(room) ? room : "main";
-      Path door = Path.of("src", folder, "java/org/justonce", room, "package-info.java");
-      assertThat(door).exists();
-      assertThat(door).content().contains("/**").contains("package " + ROOT + room + ";");
+      assertThat(ProductSources.JAVA_FOLDERS)
+          .map(folder -> folder.resolve("org/justonce/" + room))
+          .filteredOn(Files::exists)
+          .as(room)
+          .singleElement()
+          .satisfies(
+              folder ->
+                  assertThat(folder.resolve("package-info.java"))
+                      .content()
+                      .contains("/**", "package " + ROOT + room + ";"));
     }
-    assertThat(ProductSources.JAVA_FOLDERS)
-        .flatMap(folder -> List.of(folder.resolve("org/justonce").toFile().list()))
-        .hasSize(ROOMS.size());
   }
 
   @Test
   void theWarUsesNoPackageOutsideIt() {
-    for (String room : new File("src/main/java/org/justonce").list()) {
-      assertThat(ROOMS.get(room)).as(room).noneMatch(ProductSources.OUTSIDE_WAR::contains);
+    for (String room : new File("src/server/java/org/justonce").list()) {
+      assertThat(ROOMS.get(room))
+          .as(room)
+          .doesNotContain("adapter", "client", "demo", "driver", "launcher");
     }
   }
 
-  /** Released types cannot move, so the libraries' packages may be larger. */
-  @Test
-  void noFolderOfTheApplicationIsTooLargeToSurvey() {
-    Map<String, Long> sizes =
-        main.stream()
-            .filter(type -> type.isTopLevelClass() && !type.getSimpleName().equals("package-info"))
-            .filter(type -> !Set.of("platform", "idempotency", "messaging").contains(room(type)))
-            .collect(Collectors.groupingBy(JavaClass::getPackageName, Collectors.counting()));
-    assertThat(sizes).allSatisfy((name, size) -> assertThat(size).as(name).isLessThan(45));
+  @ParameterizedTest
+  @CsvSource({"library, 30", "server, 45", "client, 45", "demo, 45", "launcher, 45"})
+  void noFolderIsTooLargeToSurvey(String module, int mostFiles) throws IOException {
+    try (Stream<Path> folders = Files.walk(Path.of("src", module, "java"))) {
+      assertThat(folders.filter(Files::isDirectory))
+          .allSatisfy(
+              folder ->
+                  assertThat(folder.toFile().listFiles(File::isFile))
+                      .as("%s", folder)
+                      .hasSizeLessThanOrEqualTo(mostFiles));
+    }
   }
 
   @Test
@@ -673,7 +720,12 @@ class ArchitectureTest {
     }
     String room = room(used);
     String usersRoom = room(user);
-    return table.getOrDefault(usersRoom, Set.of()).contains(room)
+    Set<String> allowed = table.getOrDefault(usersRoom, Set.of());
+    if (used.isEquivalentTo(DelegatingResource.class)) {
+      return allowed.contains(ANNOTATION_ONLY);
+    }
+    return (allowed.contains(room)
+            || (allowed.contains(FOUNDATION) && FOUNDATION_ROOMS.contains(room)))
         && (!room.equals(ANNOTATION_ONLY)
             || OPERATORS.contains(usersRoom)
             || used.getFullName().equals(ONE_MORE.get(usersRoom))

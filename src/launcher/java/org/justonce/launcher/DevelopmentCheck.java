@@ -22,6 +22,9 @@ final class DevelopmentCheck {
   /** The development server's folder within the project. */
   static final String SERVER_FOLDER = "target/liberty/wlp/usr/servers/justonce";
 
+  /** The pom that has the development server's settings. */
+  static final String SERVER_POM = "src/server/pom.xml";
+
   private static final Pattern POM_SETTING =
       Pattern.compile("<liberty\\.bootstrap\\.(justonce\\.[^>]+)>([^<]*)<");
 
@@ -51,13 +54,13 @@ final class DevelopmentCheck {
       throws IOException {
     Properties properties = new Properties();
     Stream.concat(
-            POM_SETTING.matcher(Files.readString(project.resolve("pom.xml"))).results(),
+            POM_SETTING.matcher(Files.readString(project.resolve(SERVER_POM))).results(),
             arguments.stream().map(OPTION::matcher).filter(Matcher::matches))
         .forEach(
             setting ->
                 properties.setProperty(
                     setting.group(1),
-                    setting.group(2).replace("${project.basedir}", project.toString())));
+                    setting.group(2).replace("${root.folder}", project.toString())));
     return Settings.of(environment, properties);
   }
 

@@ -44,7 +44,7 @@ public final class DevelopmentServer {
     command.removeAll(List.of("-q", "--quiet"));
     command.addAll(1, List.of("--batch-mode", "-Dliberty-log-level=info"));
     if (command.contains("liberty:dev")) {
-      command.add(1, "-Pdev");
+      command.addAll(1, List.of("-Pdev", "-DskipTests"));
     }
     return command;
   }

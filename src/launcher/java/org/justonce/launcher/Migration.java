@@ -22,7 +22,7 @@ final class Migration {
     if (!errors.isEmpty()) {
       throw StartFailure.ofSettings(errors);
     }
-    try (WarClasses war = WarClasses.open(jar, "postgres|flyway")) {
+    try (WarClasses war = WarClasses.open(jar, "justonce-layers|postgres|flyway")) {
       return invokeCommand(war.loader(), settings, sqlOnly);
     } catch (IOException | ReflectiveOperationException e) {
       throw new StartFailure(e.toString());

@@ -43,6 +43,13 @@ public final class AnnotatedOperations {
             .toList();
   }
 
+  /**
+   * Whether the library tracks the calls of the class's operations, and needs their transactions.
+   */
+  public static boolean isTracked(Class<?> resource) {
+    return !resource.isAnnotationPresent(DelegatingResource.class);
+  }
+
   /** Other bridges stand for the methods of a superclass that is not public. */
   private static boolean isBridgeToOverride(Method method) {
     return method.isBridge()

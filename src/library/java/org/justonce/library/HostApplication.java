@@ -26,7 +26,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
-import org.justonce.container.Guest;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.library.check.ContainerCheck;
 import org.justonce.library.operation.IdempotentOperation;
@@ -37,7 +36,7 @@ import org.justonce.library.operation.TransactionCheck;
 
 /**
  * The CDI extension that inspects the application which embeds this library, binds the library's
- * interceptors and adds its beans. Only the library's jar registers this extension.
+ * interceptors and adds its beans.
  */
 public class HostApplication implements Extension {
 
@@ -46,6 +45,7 @@ public class HostApplication implements Extension {
   private final Set<String> usersOfMessages = new ConcurrentSkipListSet<>();
   private final Set<Class<?>> applications = ConcurrentHashMap.newKeySet();
 
+  private final Set<Class<?>> resources = ConcurrentHashMap.newKeySet();
   private final LibraryEjbs libraryEjbs = new LibraryEjbs();
   private final SessionBeans sessionBeans = new SessionBeans();
   private final TransactionCheck transactionCheck = new TransactionCheck();
@@ -61,7 +61,10 @@ public class HostApplication implements Extension {
       @Observes @WithAnnotations(Idempotent.class) ProcessAnnotatedType<T> event) {
     Class<T> type = event.getAnnotatedType().getJavaClass();
     AnnotatedOperations.requireNoneMisplaced(type);
-    if (!Modifier.isFinal(type.getModifiers())) {
+    if (!AnnotatedOperations.operationsOf(type).isEmpty()) {
+      resources.add(type);
+    }
+    if (AnnotatedOperations.isTracked(type) && !Modifier.isFinal(type.getModifiers())) {
       event
           .configureAnnotatedType()
           .filterMethods(
@@ -113,6 +116,11 @@ public class HostApplication implements Extension {
     return sessionBeans;
   }
 
+  /** False if the application has operations, and each is in a {@link DelegatingResource}. */
+  public boolean mayHaveTrackedOperations() {
+    return resources.isEmpty() || resources.stream().anyMatch(AnnotatedOperations::isTracked);
+  }
+
   /** Whether an observer may change entities just before a commit. */
   public boolean hasBeforeCompletionObserver() {
     return hasBeforeCompletionObserver;
@@ -137,7 +145,8 @@ public class HostApplication implements Extension {
     ObserverMethod<T> observer = event.getObserverMethod();
     if (observer.getTransactionPhase() == TransactionPhase.BEFORE_COMPLETION) {
       hasBeforeCompletionObserver = true;
-    } else if (observer.getTransactionPhase() == TransactionPhase.AFTER_SUCCESS) {
+    } else if (observer.getTransactionPhase() == TransactionPhase.AFTER_SUCCESS
+        && mayHaveTrackedOperations()) {
       event
           .configureObserverMethod()
           .notifyWith(
@@ -172,8 +181,6 @@ public class HostApplication implements Extension {
   void addBeans(@Observes AfterBeanDiscovery event, BeanManager beans) {
     ejbModuleUnit.registerEntityManager(event, beans);
     libraryEjbs.addMissingBeans(event, beans);
-    // This marker bean tells Justonce's other code that it runs inside another application.
-    event.addBean().types(Guest.class).createWith(context -> new Guest() {});
   }
 
   /** The application's Jakarta REST {@link Application} classes. */

@@ -22,7 +22,13 @@ final class LibraryEjbs {
   private final Queue<Class<?>> beansWithoutView = new ConcurrentLinkedQueue<>();
 
   static boolean includes(Class<?> type) {
-    return type.getName().startsWith("org.justonce.") && SessionBeans.isAnnotated(type);
+    return type.getName().startsWith("org.justonce.")
+        && SessionBeans.isAnnotated(type)
+        && jarOf(type).equals(jarOf(LibraryEjbs.class));
+  }
+
+  private static String jarOf(Class<?> type) {
+    return String.valueOf(type.getProtectionDomain().getCodeSource());
   }
 
   /**

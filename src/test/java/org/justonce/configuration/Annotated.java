@@ -6,7 +6,6 @@ import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.domain.JavaParameter;
 import com.tngtech.archunit.core.domain.properties.HasAnnotations;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import jakarta.annotation.Resource;
 import jakarta.ejb.MessageDriven;
 import jakarta.persistence.Converter;
@@ -16,6 +15,7 @@ import jakarta.persistence.MappedSuperclass;
 import java.util.List;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.justonce.fixture.ProductSources;
 
 /** What the annotations of the application ask of the server. */
 final class Annotated {
@@ -23,7 +23,7 @@ final class Annotated {
   /** Read once, which takes its time, and never changed. */
   private static final JavaClasses CLASSES =
       new ClassFileImporter()
-          .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+          .withImportOption(ProductSources.withoutTests())
           .importPackages("org.justonce");
 
   private Annotated() {}

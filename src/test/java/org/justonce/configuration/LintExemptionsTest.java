@@ -22,7 +22,11 @@ class LintExemptionsTest {
     String names = pattern.substring(PREFIX.length(), pattern.length() - SUFFIX.length());
 
     try (Stream<Path> folders = Files.list(Path.of("src"))) {
-      List<Path> roots = folders.map(folder -> folder.resolve("java/org")).toList();
+      List<Path> roots =
+          folders
+              .flatMap(
+                  folder -> Stream.of(folder.resolve("java/org"), folder.resolve("test/java/org")))
+              .toList();
       assertThat(names.split("\\|", -1))
           .allSatisfy(
               name ->

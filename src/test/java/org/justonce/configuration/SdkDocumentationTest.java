@@ -42,19 +42,23 @@ class SdkDocumentationTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"justonce-layers, library.md", "justonce-client, client.md"})
-  void theDependencyIsWhatTheBuildMakes(String artifact, String page) throws IOException {
+  @CsvSource({"justonce-layers, library, library.md", "justonce-client, client, client.md"})
+  void theDependencyIsWhatTheBuildMakes(String artifact, String module, String page)
+      throws IOException {
     String version =
         VERSION.matcher(read(Path.of("pom.xml"))).results().findFirst().orElseThrow().group(1);
-    String pom =
-        oneLine(read(Path.of("src/library", artifact + ".pom")))
-            .replace("${project.version}", version);
+    assertThat(read(Path.of("src", module, "pom.xml")))
+        .contains("</parent>\n  <artifactId>" + artifact + "</artifactId>");
+    String coordinates =
+        "<groupId>org.justonce</groupId> <artifactId>%s</artifactId> <version>%s</version>"
+            .formatted(artifact, version);
     assertThat(snippets(page))
         .filteredOn(snippet -> snippet.startsWith(DEPENDENCY) && snippet.contains(artifact))
         .singleElement()
         .satisfies(
             dependency ->
-                assertThat(pom).contains(oneLine(dependency.replaceAll("</?dependency>", ""))));
+                assertThat(oneLine(dependency.replaceAll("</?dependency>", "")))
+                    .isEqualTo(coordinates));
   }
 
   private static List<String> snippets(String page) throws IOException {

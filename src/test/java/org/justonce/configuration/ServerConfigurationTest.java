@@ -139,8 +139,8 @@ class ServerConfigurationTest {
   void everyNameThatTheApplicationUsesIsDefinedByTheDatabaseOrTheBroker(XmlFile database) {
     Set<String> used = new HashSet<>(Annotated.resourceNames());
     used.addAll(
-        XmlFile.read("src/main/resources/META-INF/persistence.xml").texts("jta-data-source"));
-    used.addAll(XmlFile.read("src/main/webapp/WEB-INF/web.xml").texts("res-ref-name"));
+        XmlFile.read("src/server/resources/META-INF/persistence.xml").texts("jta-data-source"));
+    used.addAll(XmlFile.read("src/server/webapp/WEB-INF/web.xml").texts("res-ref-name"));
     assertThat(used).contains("jdbc/justonce", "jms/justonce");
     assertThat(Stream.of(database, XmlFile.ofServer("artemis.xml")))
         .flatMap(XmlFile::attributes)
@@ -353,7 +353,7 @@ class ServerConfigurationTest {
     assertThat(Annotated.defaultOf("justonce.dev-data")).isEqualTo("false");
     assertThat(files().flatMap(file -> file.attributes().stream()))
         .noneMatch(attribute -> attribute.value().contains("justonce.dev-data"));
-    for (String folder : List.of("main/resources", "main/webapp", "launcher/resources")) {
+    for (String folder : List.of("server/resources", "server/webapp", "launcher/resources")) {
       try (Stream<Path> resources = Files.walk(Path.of("src", folder))) {
         assertThat(resources.filter(Files::isRegularFile).toList())
             .noneMatch(path -> contains(path, "dev-data"));

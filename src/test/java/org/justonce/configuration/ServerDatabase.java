@@ -13,8 +13,8 @@ enum ServerDatabase {
   WILDFLY,
   PAYARA;
 
-  private static final String WILDFLY_FILE = "src/servers/wildfly/justonce.cli";
-  private static final String PAYARA_FILE = "src/servers/payara/pools.xml";
+  private static final String WILDFLY_FILE = "src/other-servers/wildfly/justonce.cli";
+  private static final String PAYARA_FILE = "src/other-servers/payara/pools.xml";
 
   /** The driver's parameters that no setting changes, as the query of a URL. */
   String parameters() throws IOException {

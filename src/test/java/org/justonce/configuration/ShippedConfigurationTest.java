@@ -120,7 +120,8 @@ class ShippedConfigurationTest {
   /** The tests' server is a copy of the one that the build makes, without its bootstrap file. */
   @Test
   void theBuildGivesServersNoOtherValuesThanBootstrapProperties() throws IOException {
-    assertThat(Files.readString(Path.of("pom.xml")))
+    assertThat(
+            Files.readString(Path.of("pom.xml")) + Files.readString(Path.of("src/server/pom.xml")))
         .doesNotContainPattern("<liberty\\.(var|defaultVar|env|jvm)\\.|<jvmOptions|<JUSTONCE_");
   }
 

@@ -16,7 +16,7 @@ import org.w3c.dom.NodeList;
 
 class WebDescriptorTest {
 
-  private final XmlFile web = XmlFile.read("src/main/webapp/WEB-INF/web.xml");
+  private final XmlFile web = XmlFile.read("src/server/webapp/WEB-INF/web.xml");
 
   @Test
   void onlyOperatorsHaveTheirApiAndTheConsole() {
@@ -82,7 +82,7 @@ class WebDescriptorTest {
    */
   @Test
   void periodicWorkBeginsAfterTheSchemaAndTheEmbeddedBroker() {
-    XmlFile beans = XmlFile.read("src/main/webapp/WEB-INF/ejb-jar.xml");
+    XmlFile beans = XmlFile.read("src/server/webapp/WEB-INF/ejb-jar.xml");
     assertThat(beans.elements("session"))
         .singleElement()
         .satisfies(
@@ -98,7 +98,7 @@ class WebDescriptorTest {
 
   @Test
   void thePersistenceUnitCreatesNothingAndSharesNoCache() {
-    XmlFile persistence = XmlFile.read("src/main/resources/META-INF/persistence.xml");
+    XmlFile persistence = XmlFile.read("src/server/resources/META-INF/persistence.xml");
     assertThat(persistence.texts("shared-cache-mode")).containsExactly("NONE");
     assertThat(persistence.elements("persistence-unit"))
         .singleElement()
@@ -111,7 +111,7 @@ class WebDescriptorTest {
 
   @Test
   void thePersistenceUnitListsEachPersistentClass() {
-    assertThat(XmlFile.read("src/main/resources/META-INF/persistence.xml").texts("class"))
+    assertThat(XmlFile.read("src/server/resources/META-INF/persistence.xml").texts("class"))
         .isNotEmpty()
         .containsExactlyInAnyOrderElementsOf(Annotated.persistentClasses());
   }

@@ -15,10 +15,10 @@ import org.jboss.arquillian.container.spi.event.SetupContainer;
 import org.jboss.arquillian.core.api.annotation.Observes;
 import org.jboss.arquillian.core.spi.LoadableExtension;
 import org.jboss.arquillian.test.spi.event.suite.AfterSuite;
+import org.justonce.fixture.Folders;
 import org.justonce.it.rig.BuildOutput;
 import org.justonce.it.rig.ClassArchive;
 import org.justonce.it.rig.Postgres;
-import org.justonce.it.rig.ServerFolder;
 import org.justonce.it.rig.ServerStarts;
 
 /**
@@ -133,7 +133,7 @@ public class ServerExtension implements LoadableExtension {
       try (Stream<Path> folders = Files.list(servers)) {
         for (Path folder : folders.toList()) {
           if (folder.getFileName().toString().startsWith(prefix)) {
-            ServerFolder.delete(folder);
+            Folders.delete(folder);
           }
         }
       }

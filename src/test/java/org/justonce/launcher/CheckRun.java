@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Properties;
 import org.justonce.fixture.Ports;
 import org.justonce.setting.CheckReport;
 
@@ -20,10 +23,18 @@ record CheckRun(int status, List<String> lines) {
     List<String> lines = new ArrayList<>();
     int status =
         CheckCommand.run(
-            StartCheckTest.settings(all.toArray(String[]::new)),
+            settings(all.toArray(String[]::new)),
             CheckRun.class.getClassLoader(),
             new CheckReport(lines::add));
     return new CheckRun(status, lines);
+  }
+
+  private static Settings settings(String... namesAndValues) {
+    Map<String, String> environment = new HashMap<>();
+    for (int i = 0; i < namesAndValues.length; i += 2) {
+      environment.put(Settings.variable(namesAndValues[i]), namesAndValues[i + 1]);
+    }
+    return Settings.of(environment, new Properties());
   }
 
   List<String> lines(String result) {

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.justonce.fixture.ProductSources;
 import org.justonce.payment.Decision;
 import org.justonce.refund.request.UnappliedRefundService;
 
@@ -22,7 +22,7 @@ class ApprovalGateArchitectureTest {
 
   private final JavaClasses productClasses =
       new ClassFileImporter()
-          .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+          .withImportOption(ProductSources.withoutTests())
           .importPackages(
               Stream.concat(
                       MoneyMethods.PACKAGES.stream(),

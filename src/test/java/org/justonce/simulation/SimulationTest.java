@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -19,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.fixture.Migrated;
 import org.justonce.fixture.OnPostgres;
+import org.justonce.fixture.ProductSources;
 import org.justonce.fixture.SeededClassLoader;
 import org.justonce.fixture.SeededEnvironment;
 import org.justonce.fixture.VirtualClock;
@@ -135,7 +135,7 @@ class SimulationTest {
             .toArray(String[]::new);
     return MoneyMethods.findIn(
         new ClassFileImporter()
-            .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+            .withImportOption(ProductSources.withoutTests())
             .importPackages(packages),
         packages);
   }

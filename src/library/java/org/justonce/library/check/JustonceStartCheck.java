@@ -64,7 +64,9 @@ public class JustonceStartCheck {
 
   @PostConstruct
   void check() {
-    requireNoRemovedSetting(ConfigProvider.getConfig());
+    if (application.mayHaveTrackedOperations()) {
+      requireNoRemovedSetting(ConfigProvider.getConfig());
+    }
     if (checkEnabled) {
       tryBuildReport().ifPresent(StartReport::requireNothingMissing);
     }

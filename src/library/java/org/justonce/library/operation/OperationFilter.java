@@ -15,6 +15,7 @@ import jakarta.ws.rs.ext.Provider;
 import jakarta.ws.rs.ext.Providers;
 import org.justonce.http.KeyHeader;
 import org.justonce.idempotency.Idempotent;
+import org.justonce.library.AnnotatedOperations;
 import org.justonce.library.WebModuleSetup;
 
 /**
@@ -27,6 +28,8 @@ import org.justonce.library.WebModuleSetup;
 @Priority(Integer.MAX_VALUE)
 public class OperationFilter implements ContainerRequestFilter, ContainerResponseFilter {
 
+  private static final String HAS_BEGUN = OperationFilter.class.getName();
+
   @Context private HttpServletRequest request;
   @Context private HttpServletResponse servletResponse;
   @Context private ResourceInfo resource;
@@ -36,14 +39,16 @@ public class OperationFilter implements ContainerRequestFilter, ContainerRespons
 
   @Override
   public void filter(ContainerRequestContext context) {
-    if (!KeyHeader.isSafe(context.getMethod())) {
+    if (!KeyHeader.isSafe(context.getMethod())
+        && AnnotatedOperations.isTracked(resource.getResourceClass())) {
+      context.setProperty(HAS_BEGUN, true);
       routedOperation.begin(request, resource, providers, keyHeader.isPresent(request));
     }
   }
 
   @Override
   public void filter(ContainerRequestContext context, ContainerResponseContext response) {
-    if (KeyHeader.isSafe(context.getMethod())) {
+    if (context.getProperty(HAS_BEGUN) == null) {
       return;
     }
     // Only the servlet filter holds such a response back. A retry must not get a 204 for an error.

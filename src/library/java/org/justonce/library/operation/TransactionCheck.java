@@ -30,7 +30,7 @@ public final class TransactionCheck {
    * Checks a CDI bean by the annotations that CDI sees, which other extensions may have changed.
    */
   public void checkBean(AnnotatedType<?> bean, boolean isSessionBean) {
-    for (Method operation : AnnotatedOperations.operationsOf(bean.getJavaClass())) {
+    for (Method operation : trackedOperationsOf(bean.getJavaClass())) {
       BEANS.add(bean.getJavaClass());
       Collection<Annotation> annotations =
           bean.getMethods().stream()
@@ -52,7 +52,7 @@ public final class TransactionCheck {
     if (BEANS.stream().anyMatch(type::isAssignableFrom)) {
       return;
     }
-    for (Method operation : AnnotatedOperations.operationsOf(type)) {
+    for (Method operation : trackedOperationsOf(type)) {
       if (isSessionBean) {
         check(
             type,
@@ -70,6 +70,10 @@ public final class TransactionCheck {
             "Its class is no CDI bean. Give the class a scope, such as @RequestScoped, and the method @Transactional.");
       }
     }
+  }
+
+  private static List<Method> trackedOperationsOf(Class<?> type) {
+    return AnnotatedOperations.isTracked(type) ? AnnotatedOperations.operationsOf(type) : List.of();
   }
 
   private void check(

@@ -16,6 +16,7 @@ import org.justonce.http.KeyHeader;
 import org.justonce.idempotency.AnswerRecorder;
 import org.justonce.idempotency.IdempotencyFilter;
 import org.justonce.idempotency.Idempotent;
+import org.justonce.library.AnnotatedOperations;
 import org.justonce.library.WebModuleSetup;
 import org.justonce.platform.CallerTenant;
 
@@ -37,6 +38,9 @@ public class UnknownCallerFilter implements ContainerRequestFilter {
 
   @Override
   public void filter(ContainerRequestContext context) {
+    if (!AnnotatedOperations.isTracked(resource.getResourceClass())) {
+      return;
+    }
     CallerTenant.setIfUnknown(request, context.getSecurityContext().getUserPrincipal());
     if (KeyHeader.isSafe(context.getMethod())) {
       return;

@@ -19,11 +19,13 @@ import java.util.List;
 import java.util.UUID;
 import java.util.zip.GZIPOutputStream;
 import org.justonce.idempotency.Idempotent;
+import org.justonce.library.DelegatingResource;
 
 /** Protected operations that answer in every way that an operation can, differently each time. */
 @Path("/v1/test/answers")
 @RequestScoped
 @Idempotent
+@DelegatingResource
 public class AnswersResource {
 
   /** What {@link #streamed} writes at once. */

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.logging.Logger;
 import org.justonce.idempotency.Idempotent;
+import org.justonce.library.DelegatingResource;
 
 /**
  * Protected operations that answer with what they received. Each logs that it ran, and for which
@@ -31,6 +32,7 @@ import org.justonce.idempotency.Idempotent;
 @RequestScoped
 @Idempotent
 @Produces(MediaType.APPLICATION_OCTET_STREAM)
+@DelegatingResource
 public class EchoResource {
 
   private static final Logger LOG = Logger.getLogger(EchoResource.class.getName());

@@ -16,6 +16,7 @@ import jakarta.ws.rs.core.StreamingOutput;
 import java.io.IOException;
 import java.util.List;
 import org.justonce.idempotency.Idempotent;
+import org.justonce.library.DelegatingResource;
 import org.justonce.order.OrderService;
 import org.justonce.order.command.PlaceOrder;
 import org.justonce.platform.CallerTenant;
@@ -24,6 +25,7 @@ import org.justonce.platform.CallerTenant;
 @Path("/v1/test/failures")
 @RequestScoped
 @Idempotent
+@DelegatingResource
 public class FailuresResource {
 
   private static final int PIECE = 20_000;

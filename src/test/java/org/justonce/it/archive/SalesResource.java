@@ -17,6 +17,7 @@ import jakarta.ws.rs.core.Response;
 import java.net.URI;
 import java.util.List;
 import org.justonce.idempotency.Idempotent;
+import org.justonce.library.DelegatingResource;
 import org.justonce.order.OrderService;
 import org.justonce.order.PlaceResult;
 import org.justonce.order.command.PlaceOrder;
@@ -25,6 +26,7 @@ import org.justonce.platform.CallerTenant;
 /** A protected operation that sells one piece of a product and then ends as the test wants. */
 @Path("/v1/test/sales")
 @RequestScoped
+@DelegatingResource
 public class SalesResource {
 
   @Inject private OrderService orders;

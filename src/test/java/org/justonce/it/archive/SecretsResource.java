@@ -13,11 +13,13 @@ import jakarta.ws.rs.core.Response;
 import java.util.UUID;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.idempotency.ShownOnce;
+import org.justonce.library.DelegatingResource;
 
 /** Protected operations whose answers show a secret, another one each time. */
 @Path("/v1/test/secrets")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
+@DelegatingResource
 public class SecretsResource {
 
   @Inject private UserTransaction transaction;

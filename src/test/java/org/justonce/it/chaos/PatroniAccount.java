@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.justonce.fixture.Folders;
 import org.justonce.fixture.ProcessEnd;
 import org.justonce.it.rig.ServerFolder;
 
@@ -33,7 +34,7 @@ final class PatroniAccount implements AutoCloseable {
   /** Creates the temporary working folder, and a log folder named after the cluster. */
   PatroniAccount(String name) throws IOException {
     logs = ServerFolder.ofTests().resolve(name + "-patroni").toAbsolutePath();
-    ServerFolder.delete(logs);
+    Folders.delete(logs);
     Files.createDirectories(logs);
     folder = chown(Files.createTempDirectory("justonce-patroni"));
   }
@@ -98,6 +99,6 @@ final class PatroniAccount implements AutoCloseable {
 
   @Override
   public void close() {
-    ServerFolder.delete(folder);
+    Folders.delete(folder);
   }
 }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.justonce.fixture.Folders;
 import org.justonce.fixture.JdbcRows;
 import org.justonce.fixture.Ports;
 import org.justonce.fixture.ProcessEnd;
@@ -73,7 +74,7 @@ final class PostgresProcess implements AutoCloseable {
   }
 
   private void initialize() {
-    ServerFolder.delete(data);
+    Folders.delete(data);
     try {
       Files.createDirectories(log.getParent());
       Files.deleteIfExists(log);
@@ -194,7 +195,7 @@ final class PostgresProcess implements AutoCloseable {
 
   /** Replaces the data with a copy of the other server's data. Both servers must be stopped. */
   void copyDataFrom(PostgresProcess other) {
-    ServerFolder.delete(data);
+    Folders.delete(data);
     try (Stream<Path> paths = Files.walk(other.data)) {
       for (Path path : paths.toList()) {
         Files.copy(

@@ -6,7 +6,6 @@ import com.tngtech.archunit.core.domain.JavaAnnotation;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import jakarta.ws.rs.GET;
@@ -20,6 +19,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.justonce.fixture.ProductSources;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
@@ -48,9 +48,7 @@ class DocumentationIT {
 
   private static List<JavaMethod> readResourceMethods() {
     return new ClassFileImporter()
-            .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            .importPackages("org.justonce")
-            .stream()
+        .withImportOption(ProductSources.withoutTests()).importPackages("org.justonce").stream()
             .flatMap(type -> type.getMethods().stream())
             .filter(method -> method.isMetaAnnotatedWith(HttpMethod.class))
             .toList();

@@ -74,7 +74,7 @@ class IntegerFormatsTest {
   private static List<Node> nodes(String name) throws IOException {
     Map<?, ?> document =
         new Yaml(new SafeConstructor(new LoaderOptions()))
-            .load(Files.readString(Path.of("src/main/resources/META-INF", name)));
+            .load(Files.readString(Path.of("src/server/resources/META-INF", name)));
     List<Node> nodes = new ArrayList<>();
     collect(document, "", document, nodes);
     return nodes;

@@ -12,8 +12,8 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.justonce.fixture.ProductSources;
 import org.justonce.fixture.UncheckedIo;
-import org.justonce.it.rig.ProductSources;
 
 /**
  * Tests that the last release's names of settings, queues, topics and JNDI resources still occur in
@@ -78,7 +78,7 @@ class NamesPromiseTest {
   private static Set<String> namesInSources() throws IOException {
     Set<String> names = new TreeSet<>();
     List<Path> folders = new ArrayList<>(ProductSources.JAVA_FOLDERS);
-    folders.addAll(List.of(Path.of("src/main/resources/META-INF"), Path.of("liberty")));
+    folders.addAll(List.of(Path.of("src/server/resources/META-INF"), Path.of("liberty")));
     for (Path folder : folders) {
       try (Stream<Path> files = Files.walk(folder)) {
         files.filter(Files::isRegularFile).forEach(file -> names.addAll(namesIn(read(file))));

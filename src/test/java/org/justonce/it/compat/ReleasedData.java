@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
+import org.justonce.fixture.Folders;
 import org.justonce.fixture.JdbcRows;
 import org.justonce.fixture.Rows;
 import org.justonce.fixture.UncheckedIo;
@@ -76,7 +77,7 @@ record ReleasedData(Path snapshotFolder, Path folder, StoredDatabase database) {
 
   private static Path createDataFolder(String release, String kind) {
     Path folder = ServerFolder.ofTests().resolve("data-of-" + release + "-" + kind);
-    ServerFolder.delete(folder);
+    Folders.delete(folder);
     return UncheckedIo.get(() -> Files.createDirectories(folder));
   }
 

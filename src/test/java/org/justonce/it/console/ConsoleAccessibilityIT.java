@@ -23,7 +23,7 @@ import org.justonce.it.rig.TestBed;
 @Tag("proof")
 class ConsoleAccessibilityIT {
 
-  private static final Path PAGES = Path.of("src/main/webapp/admin");
+  private static final Path PAGES = Path.of("src/server/webapp/admin");
 
   /** Returns all pages that require a login. */
   static List<String> pages() {

@@ -69,7 +69,7 @@ final class CostCrawler {
     openApi
         .getJsonObject("paths")
         .forEach((path, pathItem) -> registerRequests(path, pathItem.asJsonObject()));
-    for (String page : new File("src/main/webapp/admin").list()) {
+    for (String page : new File("src/server/webapp/admin").list()) {
       registerRequests("GET", CONSOLE_PATH + page);
     }
   }

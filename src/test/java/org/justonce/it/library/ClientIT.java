@@ -21,7 +21,6 @@ import org.example.shop.Checkout;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.exporter.ZipExporter;
-import org.jboss.shrinkwrap.api.spec.JavaArchive;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.justonce.client.JustonceClient;
 import org.justonce.client.Outcome;
 import org.justonce.client.ScriptedServer;
 import org.justonce.client.ScriptedServer.ReceivedRequest;
@@ -38,6 +36,7 @@ import org.justonce.fixture.Ports;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.AppServer;
+import org.justonce.it.rig.BuildOutput;
 import org.justonce.it.rig.Call;
 import org.justonce.it.rig.OnLibertyOnly;
 import org.justonce.it.rig.ServerFolder;
@@ -79,15 +78,9 @@ class ClientIT {
 
   private static TestedApplication shopApplication(URI justonce) throws IOException {
     Path war = Files.createDirectories(ServerFolder.ofTests()).resolve("shop.war");
-    JavaArchive library =
-        ShrinkWrap.create(JavaArchive.class, "justonce-client.jar")
-            .addPackages(
-                false,
-                path -> Files.exists(Path.of("target/classes" + path.get())),
-                JustonceClient.class.getPackage());
     ShrinkWrap.create(WebArchive.class, "shop.war")
         .addPackage(Checkout.class.getPackage())
-        .addAsLibrary(library)
+        .addAsLibrary(BuildOutput.libraryFile("justonce-client.jar").toFile())
         .addAsLibraries(LibraryPom.of("justonce-client").dependencies().toArray(File[]::new))
         .addAsResource(
             new StringAsset("justonce/mp-rest/url=" + justonce),

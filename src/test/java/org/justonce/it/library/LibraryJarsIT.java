@@ -2,12 +2,14 @@ package org.justonce.it.library;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import jakarta.persistence.PersistenceContext;
+import jakarta.ws.rs.ext.ExceptionMapper;
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.jar.JarFile;
@@ -17,8 +19,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.justonce.entry.ThrowableMapper;
 import org.justonce.it.rig.BuildOutput;
+import org.justonce.library.ProblemMapper;
+import org.justonce.node.Version;
 
 /** Tests the jars and poms of the libraries "layers" (idempotency and messaging) and "client". */
 @Tag("landing")
@@ -77,17 +80,13 @@ class LibraryJarsIT {
         .containsExactlyInAnyOrder("META-INF/MANIFEST.MF", "META-INF/LICENSE");
   }
 
+  /** A mapper of all exceptions would respond for a host's unprotected operations too. */
   @Test
-  void theLayersJarHasItsPackagesWithoutTheMapperOfAllExceptions() throws IOException {
-    JavaClasses classes = classesOf("justonce-layers");
-
-    assertThat(classes.stream().map(JavaClass::getPackageName).distinct())
-        .containsExactlyInAnyOrder(
-            "org.justonce.idempotency",
-            "org.justonce.library",
-            "org.justonce.messaging",
-            "org.justonce.platform");
-    assertThat(classes.contain(ThrowableMapper.class)).isFalse();
+  void theLayersMapOnlyTheirOwnException() throws IOException {
+    assertThat(classesOf("justonce-layers"))
+        .filteredOn(type -> type.isAssignableTo(ExceptionMapper.class))
+        .singleElement()
+        .matches(type -> type.isEquivalentTo(ProblemMapper.class));
   }
 
   @Test
@@ -117,9 +116,17 @@ class LibraryJarsIT {
   }
 
   @Test
-  void theWarContainsNoLibraryOnlyFiles() throws IOException {
+  void theWarRunsOnThePublishedJar() throws IOException {
+    try (FileSystem war = FileSystems.newFileSystem(BuildOutput.productWar())) {
+      assertThat(war.getPath("WEB-INF/lib/justonce-layers-" + Version.NUMBER + ".jar"))
+          .hasSameBinaryContentAs(BuildOutput.libraryFile("justonce-layers.jar"));
+    }
     assertThat(entries(BuildOutput.productWar()))
-        .contains("WEB-INF/classes/org/justonce/entry/ThrowableMapper.class")
-        .noneMatch(name -> name.matches(".*/(justonce/client|justonce/library|sql/library)/.*"));
+        .doesNotContainAnyElementsOf(
+            entries(BuildOutput.libraryFile("justonce-layers.jar")).stream()
+                .filter(name -> name.endsWith(".class"))
+                .map("WEB-INF/classes/"::concat)
+                .toList())
+        .noneMatch(name -> name.matches(".*/justonce-(?!layers|settings)\\w+-[^/]*jar"));
   }
 }

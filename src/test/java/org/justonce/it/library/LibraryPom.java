@@ -13,18 +13,19 @@ record LibraryPom(String text) {
 
   private static final Pattern DEPENDENCY =
       Pattern.compile(
-          "(?s)<dependency>.*?<artifactId>(.*?)</artifactId>\\s*<version>(.*?)</version>");
+          "(?s)<dependency>.*?<artifactId>(.*?)</artifactId>\\s*<version>(.*?)</version>.*?<scope>(.*?)</scope>");
 
   static LibraryPom of(String artifact) {
     return UncheckedIo.get(
         () -> new LibraryPom(Files.readString(BuildOutput.libraryFile(artifact + ".pom"))));
   }
 
-  /** Returns the jars of the pom's dependencies, taken from the test class path. */
+  /** Returns the jars that the pom brings into an application, taken from the test class path. */
   List<File> dependencies() {
     return DEPENDENCY
         .matcher(text)
         .results()
+        .filter(match -> !match.group(3).equals("provided"))
         .map(match -> findOnClassPath(match.group(1) + "-" + match.group(2) + ".jar"))
         .toList();
   }

@@ -94,8 +94,13 @@ class OutboxToInboxIT {
   /** Returns when the listener, which has one session, has taken them all without a failure. */
   private void deliver(OutgoingMessage... messages) {
     String marker = unique();
-    TestedSender.send(broker.url(), List.of(messages));
-    TestedSender.send(broker.url(), List.of(message(Map.of(), marker)));
+    TestedSender.send(
+        broker.url(), ServerSetup.BROKER_USER, ServerSetup.BROKER_PASSWORD, List.of(messages));
+    TestedSender.send(
+        broker.url(),
+        ServerSetup.BROKER_USER,
+        ServerSetup.BROKER_PASSWORD,
+        List.of(message(Map.of(), marker)));
     await().until(() -> effects(marker) == 1);
     assertThat(database.rows().run("SELECT reason FROM message_failure")).isEmpty();
   }

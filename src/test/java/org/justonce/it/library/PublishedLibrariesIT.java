@@ -47,8 +47,7 @@ class PublishedLibrariesIT {
                 "-Drelease.url=" + PROJECT_URL,
                 "-DaltDeploymentRepository=folder::" + folder.resolve("repository").toUri(),
                 // keep the developer's local Maven repository untouched
-                "-Dmaven.install.skip",
-                "-DlocalRepositoryPath=" + folder.resolve("installed")));
+                "-Dmaven.install.skip"));
 
     assertThat(status).as(Files.readString(log)).isZero();
   }
@@ -79,21 +78,19 @@ class PublishedLibrariesIT {
   }
 
   @Test
-  void theJavadocOverviewListsTheSupportedTypesAndAllOthersAreMarkedInternal() throws IOException {
-    Set<String> unmarked = new TreeSet<>();
+  void theJavadocOverviewListsTheSupportedTypesAndNoOtherHasAPage() throws IOException {
+    Set<String> documented = new TreeSet<>();
     String overview;
     try (FileSystem javadoc =
             FileSystems.newFileSystem(published("justonce-layers", "-javadoc.jar"));
         Stream<Path> files = Files.walk(javadoc.getPath("org"))) {
       overview = Files.readString(javadoc.getPath("index.html"));
       for (Path page : files.filter(file -> file.toString().matches(".*/[A-Z].*html")).toList()) {
-        if (!Files.readString(page).contains("<div class=\"block\"><strong>Internal:</strong>")) {
-          unmarked.add(page.getFileName().toString().replaceFirst("\\..*", ""));
-        }
+        documented.add(page.getFileName().toString().replaceFirst("\\..*", ""));
       }
     }
 
-    assertThat(unmarked)
+    assertThat(documented)
         .contains("Idempotent", "IdempotentReceiver", "Outbox")
         .hasSizeLessThan(45)
         .containsExactlyInAnyOrderElementsOf(

@@ -23,7 +23,7 @@ import org.justonce.security.Roles;
 /** Tests that each admin UI page and form is open only to its roles in {@link RoleTable}. */
 @Tag("landing")
 class ConsoleRolesIT {
-  private static final Path WEBAPP_FOLDER = Path.of("src/main/webapp");
+  private static final Path WEBAPP_FOLDER = Path.of("src/server/webapp");
   private static final Pattern INCLUDE = Pattern.compile("include src=\"/([^\"]+)\"");
   private static final Pattern FORM =
       Pattern.compile(

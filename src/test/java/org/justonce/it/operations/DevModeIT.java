@@ -40,7 +40,7 @@ class DevModeIT {
 
   @Test
   void devModeStartsWithoutErrorsAndServesAChange() throws IOException {
-    Maven.copyProject(projectCopy, "liberty", "sql", "src");
+    Maven.copyProject(projectCopy, "LICENSE", "liberty", "sql", "src");
     try (DevelopmentRun run = new DevelopmentRun(projectCopy, "liberty:dev")) {
       assertThat(run.awaitOutput("Recompile skipped"))
           .contains(DevelopmentRun.READY)
@@ -48,13 +48,11 @@ class DevModeIT {
       assertThat(
               projectCopy.resolve("target/liberty/wlp/usr/servers/justonce/apps/justonce.war.xml"))
           .content()
-          .as("a full build fills target/classes with code that is not in the WAR")
-          .contains("target/dev-classes")
-          .doesNotContain("target/classes");
+          .as("a change to the library must reload too")
+          .contains("target/modules/justonce-layers/classes");
 
       Files.writeString(
-          projectCopy.resolve("src/main/java/org/justonce/node/ChangeServlet.java"),
-          NEW_SERVLET);
+          projectCopy.resolve("src/server/java/org/justonce/node/ChangeServlet.java"), NEW_SERVLET);
 
       run.awaitOutput("The application justonce updated");
       Call call =

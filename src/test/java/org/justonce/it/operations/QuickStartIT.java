@@ -23,7 +23,6 @@ import org.justonce.fixture.ProcessEnd;
 import org.justonce.it.rig.Call;
 import org.justonce.it.rig.Maven;
 import org.justonce.it.rig.OwnServers;
-import org.justonce.it.rig.ProductSources;
 import org.justonce.it.rig.RunOrder;
 
 /**
@@ -40,13 +39,7 @@ class QuickStartIT {
 
   @Test
   void libertyRunStartsTheServerAndTheShopAndTheDemoWorkBesideIt() throws IOException {
-    Maven.copyProject(projectCopy, "liberty", "sql", "src");
-    // a full build leaves these packages in target/classes
-    for (String name : ProductSources.OUTSIDE_WAR) {
-      Path folder =
-          Files.createDirectories(projectCopy.resolve("target/classes/org/justonce/" + name));
-      Files.createFile(folder.resolve("leftover"));
-    }
+    Maven.copyProject(projectCopy, "LICENSE", "liberty", "sql", "src");
     try (DevelopmentRun run = new DevelopmentRun(projectCopy, "liberty:run")) {
       String output = run.awaitOutput(DevelopmentRun.READY);
       assertThat(output)
@@ -58,7 +51,7 @@ class QuickStartIT {
       assertThat(output.lines()).hasSizeLessThanOrEqualTo(40);
       ProcessHandle server = run.server();
       assertThat(server.info().commandLine().orElseThrow()).contains("-XX:TieredStopAtLevel=1");
-      assertDeploysOnlyThePackagesOfTheWar();
+      assertDeploysTheLibrarysJar();
       HttpClient http = HttpClient.newHttpClient();
       HttpRequest metrics = HttpRequest.newBuilder(run.uri("/metrics")).build();
       await()
@@ -81,7 +74,7 @@ class QuickStartIT {
     try (DevelopmentRun sameFolder = new DevelopmentRun(projectCopy, "liberty:run")) {
       assertThat(sameFolder.awaitFailure()).contains("already running", "./mvnw liberty:stop");
     }
-    Maven.copyProject(otherCopy, "src/launcher", "src/main/java/org/justonce/setting");
+    Maven.copyProject(otherCopy, "src/launcher", "src/settings", "src/server/pom.xml");
     for (String store : List.of("derby", "broker")) {
       Path data = Files.createDirectory(otherCopy.resolve("data-with-" + store));
       Files.createSymbolicLink(data.resolve(store), projectCopy.resolve(".data").resolve(store));
@@ -96,14 +89,14 @@ class QuickStartIT {
     }
   }
 
-  private void assertDeploysOnlyThePackagesOfTheWar() throws IOException {
+  private void assertDeploysTheLibrarysJar() throws IOException {
     Path deployed =
         projectCopy.resolve("target/liberty/wlp/usr/servers/justonce/apps/justonce.war");
     try (ZipFile war = new ZipFile(deployed.toFile())) {
       assertThat(war.stream().map(ZipEntry::getName))
-          .map(name -> name.replaceFirst("WEB-INF/classes/org/justonce/(\\w+)/.*", "$1"))
-          .contains("order")
-          .doesNotContainAnyElementsOf(ProductSources.OUTSIDE_WAR);
+          .filteredOn(name -> name.startsWith("WEB-INF/lib/justonce-"))
+          .map(name -> name.replaceFirst(".*/(.*)-[0-9.]+jar", "$1"))
+          .containsExactlyInAnyOrder("justonce-layers", "justonce-settings");
     }
   }
 

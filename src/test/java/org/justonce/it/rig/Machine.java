@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.justonce.fixture.Folders;
 import org.justonce.fixture.Ports;
 import org.justonce.fixture.ProcessEnd;
 import org.justonce.fixture.UncheckedIo;
@@ -239,6 +240,6 @@ public final class Machine implements AutoCloseable {
           .filter(name -> name.endsWith(".pid"))
           .forEach(name -> crash(name.replace(".pid", "")));
     }
-    ServerFolder.delete(root);
+    Folders.delete(root);
   }
 }

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.justonce.fixture.Folders;
 
 /** The folder of a Payara Micro that runs the service, started by the script that users run. */
 final class PayaraHome implements ServerHome {
@@ -14,7 +15,7 @@ final class PayaraHome implements ServerHome {
   PayaraHome(ServerSetup setup) throws IOException {
     root = ServerFolder.ofTests().resolve(setup.name());
     jvmOptions = String.join(" ", setup.jvmOptions());
-    ServerFolder.delete(root);
+    Folders.delete(root);
     Files.createDirectories(root);
     Files.createSymbolicLink(root.resolve("payara-micro.jar"), BuildOutput.payaraMicroJar());
     Files.copy(setup.application().war(), root.resolve(setup.application().fileName()));

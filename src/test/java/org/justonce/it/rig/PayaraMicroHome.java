@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.justonce.fixture.Folders;
 import org.postgresql.Driver;
 import org.slf4j.LoggerFactory;
 import org.slf4j.jul.JULServiceProvider;
@@ -25,7 +26,7 @@ public final class PayaraMicroHome implements ServerHome {
 
   public PayaraMicroHome(ServerSetup setup) throws IOException {
     root = ServerFolder.ofTests().resolve(setup.name());
-    ServerFolder.delete(root);
+    Folders.delete(root);
     Files.createDirectories(root);
     String commands =
         Files.readString(

@@ -5,12 +5,12 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.justonce.fixture.Folders;
 
 /** An Open Liberty's own folders: its configuration, copied from the template, and its output. */
 public final class ServerFolder implements ServerHome {
@@ -55,7 +55,7 @@ public final class ServerFolder implements ServerHome {
   static ServerFolder create(ServerSetup setup) {
     ServerFolder folder = new ServerFolder(ofTests().resolve(setup.name()), setup.name());
     try {
-      delete(folder.root);
+      Folders.delete(folder.root);
       folder.fill(setup);
       if (setup.startsQuickly() && Files.exists(firstStart())) {
         copy(firstStart(), folder.ofServer());
@@ -142,8 +142,8 @@ public final class ServerFolder implements ServerHome {
    */
   void leaveFirstStart() {
     Path unfinished = ofTests().resolve("first-start-unfinished");
-    delete(unfinished);
-    delete(firstStart());
+    Folders.delete(unfinished);
+    Folders.delete(firstStart());
     try {
       Files.createDirectories(unfinished);
       for (String part : OF_FIRST_START) {
@@ -166,20 +166,6 @@ public final class ServerFolder implements ServerHome {
           Files.copy(path, target, StandardCopyOption.COPY_ATTRIBUTES);
         }
       }
-    }
-  }
-
-  /** Deletes a folder with all that is in it, if there is one. */
-  public static void delete(Path root) {
-    if (!Files.exists(root)) {
-      return;
-    }
-    try (Stream<Path> paths = Files.walk(root)) {
-      for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(path);
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.justonce.fixture.Folders;
 import org.justonce.fixture.Rows;
 import org.justonce.fixture.UncheckedIo;
 
@@ -41,7 +42,7 @@ public final class StatementLog {
 
   /** For a PostgreSQL that is about to start; it makes one folder itself, but none above it. */
   static EmbeddedPostgres.Builder switchOn(EmbeddedPostgres.Builder builder) {
-    ServerFolder.delete(folder());
+    Folders.delete(folder());
     UncheckedIo.run(() -> Files.createDirectories(folder()));
     return builder
         .setServerConfig("logging_collector", "on")

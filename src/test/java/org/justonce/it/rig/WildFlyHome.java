@@ -8,6 +8,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.justonce.fixture.Folders;
 import org.justonce.fixture.Ports;
 import org.postgresql.Driver;
 
@@ -50,7 +51,7 @@ public final class WildFlyHome implements ServerHome {
 
   private WildFlyHome(ServerSetup setup, Path home, String configuration) throws IOException {
     root = ServerFolder.ofTests().resolve(setup.name());
-    ServerFolder.delete(root);
+    Folders.delete(root);
     ServerFolder.copy(home.resolve("standalone/configuration"), root.resolve("configuration"));
     Files.copy(
         setup.application().war(),

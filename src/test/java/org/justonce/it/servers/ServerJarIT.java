@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.justonce.fixture.Folders;
 import org.justonce.fixture.Ports;
 import org.justonce.fixture.ProcessEnd;
 import org.justonce.it.rig.Api;
@@ -31,7 +32,6 @@ import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.PaymentQueue;
 import org.justonce.it.rig.PostgresDatabase;
 import org.justonce.it.rig.RunOrder;
-import org.justonce.it.rig.ServerFolder;
 import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.TestBed;
@@ -118,7 +118,7 @@ class ServerJarIT {
       payByMessage(server, shopKey, brokerUrl, payment, "APPLIED");
     }
     tar("-C", "justonce-data", "--exclude=./wlp", "--exclude=./logs", "-czf", "data.tar.gz", ".");
-    ServerFolder.delete(folder.resolve("justonce-data"));
+    Folders.delete(folder.resolve("justonce-data"));
     Path restoreFolder = folder.resolve("another machine");
     tar(
         "-C",

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import jakarta.ws.rs.core.Application;
 import jakarta.ws.rs.ext.Provider;
 import java.util.List;
@@ -17,7 +16,7 @@ import org.example.notes.mail.MailResource;
 import org.example.stock.odd.ListingApplication;
 import org.example.stock.web.PlainResource;
 import org.junit.jupiter.api.Test;
-import org.justonce.entry.ThrowableMapper;
+import org.justonce.fixture.ProductSources;
 import org.justonce.idempotency.AnswerRecorder;
 import org.justonce.library.LibraryFeature;
 
@@ -105,15 +104,11 @@ class ListedClassesTest {
   void theFeatureListsEveryProviderOfTheLibrary() {
     assertThat(
             new ClassFileImporter()
-                    .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-                    .importPackages(
-                        "org.justonce.idempotency",
-                        "org.justonce.library",
-                        "org.justonce.messaging",
-                        "org.justonce.platform")
+                    .withImportOption(ProductSources.withoutTests())
+                    .withImportOption(location -> location.contains("justonce-layers"))
+                    .importPackages("org.justonce")
                     .stream()
                     .filter(type -> type.isAnnotatedWith(Provider.class))
-                    .filter(type -> !type.isEquivalentTo(ThrowableMapper.class))
                     .map(JavaClass::getName))
         .containsExactlyInAnyOrderElementsOf(PROVIDERS);
   }

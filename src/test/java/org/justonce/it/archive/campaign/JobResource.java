@@ -12,6 +12,7 @@ import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
 import org.justonce.idempotency.Idempotent;
+import org.justonce.library.DelegatingResource;
 
 /**
  * A protected operation under a lease that takes its time, as one does that asks another service,
@@ -19,6 +20,7 @@ import org.justonce.idempotency.Idempotent;
  */
 @Path("/v1/test/jobs")
 @RequestScoped
+@DelegatingResource
 public class JobResource {
 
   private static final int LONGEST_MS = 1500;

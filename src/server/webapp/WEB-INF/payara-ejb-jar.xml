@@ -1,0 +1,51 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!DOCTYPE payara-ejb-jar PUBLIC "-//Payara.fish//DTD Payara Application Server 7 EJB 4.0 Revision 2//EN" "https://raw.githubusercontent.com/payara/Payara/refs/heads/main/appserver/deployment/dtds/src/server/resources/glassfish/lib/dtds/payara7-ejb-jar_4_0-2.dtd">
+<payara-ejb-jar>
+  <enterprise-beans>
+    <ejb>
+      <ejb-name>PaymentResultsListener</ejb-name>
+      <mdb-resource-adapter>
+        <resource-adapter-mid>artemis</resource-adapter-mid>
+        <activation-config>
+          <activation-config-property><activation-config-property-name>destination</activation-config-property-name><activation-config-property-value>${ENV=JUSTONCE_MESSAGES_PREFIX:}${ENV=JUSTONCE_MESSAGES_PAYMENT_RESULTS_QUEUE:justonce.payment-results}</activation-config-property-value></activation-config-property>
+          <activation-config-property><activation-config-property-name>destinationType</activation-config-property-name><activation-config-property-value>jakarta.jms.Queue</activation-config-property-value></activation-config-property>
+          <activation-config-property><activation-config-property-name>useJNDI</activation-config-property-name><activation-config-property-value>false</activation-config-property-value></activation-config-property>
+          <activation-config-property><activation-config-property-name>maxSession</activation-config-property-name><activation-config-property-value>${ENV=JUSTONCE_MESSAGES_SESSIONS:5}</activation-config-property-value></activation-config-property>
+          <activation-config-property><activation-config-property-name>consumerWindowSize</activation-config-property-name><activation-config-property-value>0</activation-config-property-value></activation-config-property>
+          <activation-config-property><activation-config-property-name>setupAttempts</activation-config-property-name><activation-config-property-value>-1</activation-config-property-value></activation-config-property>
+          <activation-config-property><activation-config-property-name>setupInterval</activation-config-property-name><activation-config-property-value>1000</activation-config-property-value></activation-config-property>
+        </activation-config>
+      </mdb-resource-adapter>
+    </ejb>
+    <ejb>
+      <ejb-name>OrdersListener</ejb-name>
+      <mdb-resource-adapter>
+        <resource-adapter-mid>artemis</resource-adapter-mid>
+        <activation-config>
+          <activation-config-property><activation-config-property-name>destination</activation-config-property-name><activation-config-property-value>${ENV=JUSTONCE_MESSAGES_PREFIX:}${ENV=JUSTONCE_MESSAGES_ORDERS_QUEUE:justonce.orders}</activation-config-property-value></activation-config-property>
+          <activation-config-property><activation-config-property-name>destinationType</activation-config-property-name><activation-config-property-value>jakarta.jms.Queue</activation-config-property-value></activation-config-property>
+          <activation-config-property><activation-config-property-name>useJNDI</activation-config-property-name><activation-config-property-value>false</activation-config-property-value></activation-config-property>
+          <activation-config-property><activation-config-property-name>maxSession</activation-config-property-name><activation-config-property-value>${ENV=JUSTONCE_MESSAGES_SESSIONS:5}</activation-config-property-value></activation-config-property>
+          <activation-config-property><activation-config-property-name>consumerWindowSize</activation-config-property-name><activation-config-property-value>0</activation-config-property-value></activation-config-property>
+          <activation-config-property><activation-config-property-name>setupAttempts</activation-config-property-name><activation-config-property-value>-1</activation-config-property-value></activation-config-property>
+          <activation-config-property><activation-config-property-name>setupInterval</activation-config-property-name><activation-config-property-value>1000</activation-config-property-value></activation-config-property>
+        </activation-config>
+      </mdb-resource-adapter>
+    </ejb>
+    <ejb>
+      <ejb-name>StockMovementsListener</ejb-name>
+      <mdb-resource-adapter>
+        <resource-adapter-mid>artemis</resource-adapter-mid>
+        <activation-config>
+          <activation-config-property><activation-config-property-name>destination</activation-config-property-name><activation-config-property-value>${ENV=JUSTONCE_MESSAGES_PREFIX:}${ENV=JUSTONCE_MESSAGES_STOCK_MOVEMENTS_QUEUE:justonce.stock-movements}</activation-config-property-value></activation-config-property>
+          <activation-config-property><activation-config-property-name>destinationType</activation-config-property-name><activation-config-property-value>jakarta.jms.Queue</activation-config-property-value></activation-config-property>
+          <activation-config-property><activation-config-property-name>useJNDI</activation-config-property-name><activation-config-property-value>false</activation-config-property-value></activation-config-property>
+          <activation-config-property><activation-config-property-name>maxSession</activation-config-property-name><activation-config-property-value>${ENV=JUSTONCE_MESSAGES_SESSIONS:5}</activation-config-property-value></activation-config-property>
+          <activation-config-property><activation-config-property-name>consumerWindowSize</activation-config-property-name><activation-config-property-value>0</activation-config-property-value></activation-config-property>
+          <activation-config-property><activation-config-property-name>setupAttempts</activation-config-property-name><activation-config-property-value>-1</activation-config-property-value></activation-config-property>
+          <activation-config-property><activation-config-property-name>setupInterval</activation-config-property-name><activation-config-property-value>1000</activation-config-property-value></activation-config-property>
+        </activation-config>
+      </mdb-resource-adapter>
+    </ejb>
+  </enterprise-beans>
+</payara-ejb-jar>
