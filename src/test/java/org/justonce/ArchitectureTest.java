@@ -289,10 +289,7 @@ class ArchitectureTest {
           "refund",
           ROOT + "idempotency.IdempotencyProblem");
 
-  private final JavaClasses main =
-      new ClassFileImporter()
-          .withImportOption(ProductSources.withoutTests())
-          .importPackages("org.justonce");
+  private final JavaClasses main = ProductSources.classes();
 
   @Test
   void aPackageUsesOnlyWhatTheTableAllows() {

@@ -165,7 +165,10 @@ public final class NearMisses {
             .flatMap(setting -> owners(setting, words).map(owner -> new Named(setting, owner)))
             .map(named -> named.variable().substring(PREFIX.length()))
             .flatMap(name -> Stream.of(name, name + FILE))
-            .sorted(Comparator.comparingInt(name -> typos(given, name)))
+            // A comparator would count the typos again for each comparison.
+            .map(name -> Map.entry(name, typos(given, name)))
+            .sorted(Map.Entry.comparingByValue())
+            .map(Map.Entry::getKey)
             .toList();
     Stream<String> similar =
         Stream.concat(

@@ -5,7 +5,6 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.domain.JavaParameter;
 import com.tngtech.archunit.core.domain.properties.HasAnnotations;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
 import jakarta.annotation.Resource;
 import jakarta.ejb.MessageDriven;
 import jakarta.persistence.Converter;
@@ -21,10 +20,7 @@ import org.justonce.fixture.ProductSources;
 final class Annotated {
 
   /** Read once, which takes its time, and never changed. */
-  private static final JavaClasses CLASSES =
-      new ClassFileImporter()
-          .withImportOption(ProductSources.withoutTests())
-          .importPackages("org.justonce");
+  private static final JavaClasses CLASSES = ProductSources.classes();
 
   private Annotated() {}
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.domain.JavaModifier;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.UserTransaction;
 import java.util.List;
@@ -13,17 +12,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.justonce.sql.Database;
+import org.justonce.fixture.ProductSources;
 
 /** Finds product code that could commit half of its work, in spite of {@link CommitInterceptor}. */
 @Tag("landing")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class TransactionalBeansTest {
 
-  private final List<JavaClass> product =
-      List.copyOf(
-          new ClassFileImporter()
-              .importUrl(Database.class.getProtectionDomain().getCodeSource().getLocation()));
+  private final List<JavaClass> product = List.copyOf(ProductSources.classes());
 
   private Stream<JavaMethod> transactionalMethods() {
     return product.stream()

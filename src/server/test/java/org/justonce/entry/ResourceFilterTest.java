@@ -3,7 +3,6 @@ package org.justonce.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
 import jakarta.ws.rs.Path;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
@@ -49,10 +48,7 @@ class ResourceFilterTest {
   @Test
   void everyResourceBelowAnOrderSaysSo() {
     List<JavaClass> resources =
-        new ClassFileImporter()
-            .withImportOption(ProductSources.withoutTests()).importPackages("org.justonce").stream()
-                .filter(type -> type.isAnnotatedWith(Path.class))
-                .toList();
+        ProductSources.classes().stream().filter(type -> type.isAnnotatedWith(Path.class)).toList();
     assertThat(resources)
         .filteredOn(type -> type.getAnnotationOfType(Path.class).value().contains("/orders"))
         .hasSizeGreaterThanOrEqualTo(5)

@@ -3,7 +3,6 @@ package org.justonce.outbound;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.justonce.fixture.ProductSources;
@@ -13,10 +12,7 @@ class OutboundCallersTest {
   /** Make a new caller ask the switch, add it to StagingCopyIT, and then to this list. */
   @Test
   void onlyKnownClassesUseTheHttpClient() {
-    JavaClasses main =
-        new ClassFileImporter()
-            .withImportOption(ProductSources.withoutTests())
-            .importPackages("org.justonce");
+    JavaClasses main = ProductSources.classes();
     assertThat(
             Stream.of(OutboundClients.class, OutboundHttp.class)
                 .flatMap(client -> main.get(client).getDirectDependenciesToSelf().stream())

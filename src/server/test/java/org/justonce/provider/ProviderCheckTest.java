@@ -1,9 +1,9 @@
 package org.justonce.provider;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.justonce.fixture.ProductSources;
@@ -15,14 +15,13 @@ class ProviderCheckTest {
   @Test
   void eachAdapterIsFoundByItsName() {
     List<String> adapters =
-        new ClassFileImporter()
-                .withImportOption(ProductSources.withoutTests())
-                .importPackages("org.justonce.provider")
-                .get(ProviderProtocol.class)
-                .getAllSubclasses()
-                .stream()
-                .map(JavaClass::getName)
-                .toList();
+        ProductSources.classes()
+            .that(resideInAPackage("org.justonce.provider.."))
+            .get(ProviderProtocol.class)
+            .getAllSubclasses()
+            .stream()
+            .map(JavaClass::getName)
+            .toList();
 
     assertThat(ProviderCheck.protocols(new LoopbackListeners()))
         .extracting(protocol -> protocol.getClass().getName())

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaAnnotation;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaMethod;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import jakarta.ws.rs.GET;
@@ -47,11 +46,10 @@ class DocumentationIT {
   }
 
   private static List<JavaMethod> readResourceMethods() {
-    return new ClassFileImporter()
-        .withImportOption(ProductSources.withoutTests()).importPackages("org.justonce").stream()
-            .flatMap(type -> type.getMethods().stream())
-            .filter(method -> method.isMetaAnnotatedWith(HttpMethod.class))
-            .toList();
+    return ProductSources.classes().stream()
+        .flatMap(type -> type.getMethods().stream())
+        .filter(method -> method.isMetaAnnotatedWith(HttpMethod.class))
+        .toList();
   }
 
   /** As the document has it: {@code POST /api/v1/orders/{id}}. */

@@ -3,7 +3,6 @@ package org.justonce.library.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
 import jakarta.ws.rs.core.Application;
 import jakarta.ws.rs.ext.Provider;
 import java.util.List;
@@ -103,13 +102,16 @@ class ListedClassesTest {
   @Test
   void theFeatureListsEveryProviderOfTheLibrary() {
     assertThat(
-            new ClassFileImporter()
-                    .withImportOption(ProductSources.withoutTests())
-                    .withImportOption(location -> location.contains("justonce-layers"))
-                    .importPackages("org.justonce")
-                    .stream()
-                    .filter(type -> type.isAnnotatedWith(Provider.class))
-                    .map(JavaClass::getName))
+            ProductSources.classes().stream()
+                .filter(
+                    type ->
+                        type.getSource()
+                            .orElseThrow()
+                            .getUri()
+                            .toString()
+                            .contains("justonce-layers"))
+                .filter(type -> type.isAnnotatedWith(Provider.class))
+                .map(JavaClass::getName))
         .containsExactlyInAnyOrderElementsOf(PROVIDERS);
   }
 }
