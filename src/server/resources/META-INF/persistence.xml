@@ -20,7 +20,7 @@
     <class>org.justonce.order.OrderAuthorization</class>
     <class>org.justonce.order.OrderLine</class>
     <class>org.justonce.order.OrderNote</class>
-    <class>org.justonce.payment.Payment</class>
+    <class>org.justonce.payment.receipt.Payment</class>
     <class>org.justonce.payment.hold.PaymentAuthorization</class>
     <class>org.justonce.payment.reversal.PaymentReversal</class>
     <class>org.justonce.platform.InstantConverter</class>

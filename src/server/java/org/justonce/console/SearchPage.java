@@ -22,7 +22,7 @@ import org.justonce.messaging.DeadLetter;
 import org.justonce.messaging.DeadLetters;
 import org.justonce.order.query.OrderList;
 import org.justonce.order.query.PaymentList;
-import org.justonce.payment.Payment;
+import org.justonce.payment.receipt.Payment;
 import org.justonce.platform.ProblemException;
 import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;

@@ -22,11 +22,11 @@ import org.justonce.order.plan.OrderEffect;
 import org.justonce.order.plan.Plan;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Decision;
-import org.justonce.payment.Payment;
 import org.justonce.payment.PaymentProblem;
-import org.justonce.payment.PaymentStore;
 import org.justonce.payment.ProviderTenants;
 import org.justonce.payment.receipt.LockedReceipt;
+import org.justonce.payment.receipt.Payment;
+import org.justonce.payment.receipt.PaymentStore;
 
 /** Plans and runs the merge of a {@link PaymentPair}. Transaction: the caller's. */
 @NodeSingleton

@@ -24,13 +24,13 @@ import org.justonce.order.plan.OrderEffect;
 import org.justonce.order.plan.Plan;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Decision;
-import org.justonce.payment.Payment;
 import org.justonce.payment.PaymentFact;
 import org.justonce.payment.PaymentProblem;
-import org.justonce.payment.PaymentStore;
-import org.justonce.payment.PaymentView;
 import org.justonce.payment.ResolutionAction;
 import org.justonce.payment.receipt.LockedReceipt;
+import org.justonce.payment.receipt.Payment;
+import org.justonce.payment.receipt.PaymentStore;
+import org.justonce.payment.receipt.PaymentView;
 import org.justonce.payment.receipt.Receipt;
 import org.justonce.sql.StoredInstant;
 

@@ -3,7 +3,7 @@ package org.justonce.correction;
 import java.util.List;
 import org.justonce.business.Refusal;
 import org.justonce.order.plan.PlanResult;
-import org.justonce.payment.PaymentView;
+import org.justonce.payment.receipt.PaymentView;
 import org.justonce.platform.FieldError;
 
 /** How an operator's decision about a payment ended. */

@@ -27,7 +27,7 @@ import org.justonce.node.paging.Sort;
 import org.justonce.node.paging.TimeRange;
 import org.justonce.order.query.OrderList;
 import org.justonce.order.query.PaymentList;
-import org.justonce.payment.Payment;
+import org.justonce.payment.receipt.Payment;
 import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
 import org.justonce.sql.Database;

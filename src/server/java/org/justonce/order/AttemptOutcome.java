@@ -1,7 +1,7 @@
 package org.justonce.order;
 
 import org.justonce.payment.Door;
-import org.justonce.payment.Payment;
+import org.justonce.payment.receipt.Payment;
 
 /** How an attempt to pay an order ended, and which layer has stopped it if one has. */
 public enum AttemptOutcome {

@@ -11,15 +11,15 @@ import org.justonce.business.Refusal;
 import org.justonce.container.NodeSingleton;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Door;
-import org.justonce.payment.Payment;
 import org.justonce.payment.PaymentConfirmation;
 import org.justonce.payment.PaymentFact;
 import org.justonce.payment.PaymentProblem;
-import org.justonce.payment.PaymentStore;
 import org.justonce.payment.hold.AuthorizationStatus;
 import org.justonce.payment.hold.AuthorizationStore;
 import org.justonce.payment.hold.AuthorizationView;
 import org.justonce.payment.hold.PaymentAuthorization;
+import org.justonce.payment.receipt.Payment;
+import org.justonce.payment.receipt.PaymentStore;
 import org.justonce.sql.StoredInstant;
 
 /**

@@ -15,8 +15,8 @@ import org.justonce.order.id.OrderIds;
 import org.justonce.payment.AmountRule;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Decision;
-import org.justonce.payment.Payment;
 import org.justonce.payment.receipt.LockedReceipt;
+import org.justonce.payment.receipt.Payment;
 import org.justonce.sql.Database;
 import org.justonce.sql.StoredInstant;
 

@@ -9,8 +9,8 @@ import org.justonce.container.NodeSingleton;
 import org.justonce.dialect.SqlChange;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Decision;
-import org.justonce.payment.Payment;
 import org.justonce.payment.PaymentFact;
+import org.justonce.payment.receipt.Payment;
 import org.justonce.sql.LayersUnit;
 import org.justonce.sql.StoredInstant;
 

@@ -11,7 +11,7 @@ import java.util.Optional;
 import javax.sql.DataSource;
 import org.justonce.container.NodeSingleton;
 import org.justonce.dialect.SqlQuery;
-import org.justonce.payment.Payment;
+import org.justonce.payment.receipt.Payment;
 import org.justonce.sql.LayersUnit;
 
 /**

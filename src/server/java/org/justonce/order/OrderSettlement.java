@@ -18,13 +18,13 @@ import org.justonce.payment.AmountRule;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Decision;
 import org.justonce.payment.Door;
-import org.justonce.payment.Payment;
 import org.justonce.payment.PaymentFact;
 import org.justonce.payment.PaymentProblem;
-import org.justonce.payment.PaymentStore;
 import org.justonce.payment.ProviderTenants;
 import org.justonce.payment.hold.PaymentAuthorization;
 import org.justonce.payment.receipt.LockedReceipt;
+import org.justonce.payment.receipt.Payment;
+import org.justonce.payment.receipt.PaymentStore;
 import org.justonce.payment.receipt.Receipt;
 import org.justonce.sql.StoredInstant;
 

@@ -14,9 +14,9 @@ import java.util.Map;
 import org.justonce.node.json.NullableText;
 import org.justonce.node.paging.ListCursor;
 import org.justonce.order.command.Adjustment;
-import org.justonce.payment.Payment;
 import org.justonce.payment.hold.AuthorizationView;
 import org.justonce.payment.receipt.OrderBalance;
+import org.justonce.payment.receipt.Payment;
 import org.justonce.sql.StoredInstant;
 
 /**

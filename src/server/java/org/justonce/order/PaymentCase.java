@@ -2,8 +2,8 @@ package org.justonce.order;
 
 import org.justonce.payment.AmountRule;
 import org.justonce.payment.Door;
-import org.justonce.payment.Payment;
 import org.justonce.payment.PaymentFact;
+import org.justonce.payment.receipt.Payment;
 
 /** How a reported payment relates to its order. {@link OrderSettlement} has each result. */
 enum PaymentCase {

@@ -12,8 +12,8 @@ import org.justonce.dialect.SqlChange;
 import org.justonce.order.ReceiptLocks;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.JournalMarks;
-import org.justonce.payment.Payment;
-import org.justonce.payment.PaymentView;
+import org.justonce.payment.receipt.Payment;
+import org.justonce.payment.receipt.PaymentView;
 import org.justonce.payment.receipt.ReceiptStore;
 import org.justonce.sql.Database;
 

@@ -4,7 +4,7 @@ import java.util.stream.Collectors;
 import org.justonce.accounting.ownership.TenantTable;
 import org.justonce.business.TenantScope;
 import org.justonce.payment.Decision;
-import org.justonce.payment.Payment;
+import org.justonce.payment.receipt.Payment;
 import org.justonce.payment.receipt.ReferenceLinks;
 
 /**

@@ -9,8 +9,8 @@ import org.justonce.node.paging.Paging;
 import org.justonce.node.paging.Sort;
 import org.justonce.order.query.OrderList;
 import org.justonce.payment.AmountRule;
-import org.justonce.payment.PaymentView;
 import org.justonce.payment.ProviderTenants;
+import org.justonce.payment.receipt.PaymentView;
 import org.justonce.text.StoredText;
 
 /** Suggests orders to which an unapplied payment (money that pays no order) can be applied. */

@@ -6,7 +6,7 @@ import jakarta.inject.Named;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.PageUrls;
 import org.justonce.order.erasure.MetadataErasure;
-import org.justonce.payment.Payment;
+import org.justonce.payment.receipt.Payment;
 import org.justonce.security.AuditAction;
 import org.justonce.security.AuditTrail;
 

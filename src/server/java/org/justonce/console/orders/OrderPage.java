@@ -20,9 +20,9 @@ import org.justonce.order.api.HistoryPageRequest;
 import org.justonce.order.query.OrderQueries;
 import org.justonce.order.query.PaymentQueries;
 import org.justonce.payment.AmountRule;
-import org.justonce.payment.Payment;
 import org.justonce.payment.PaymentProblem;
-import org.justonce.payment.PaymentView;
+import org.justonce.payment.receipt.Payment;
+import org.justonce.payment.receipt.PaymentView;
 import org.justonce.platform.ProblemException;
 
 /** The console page of an order, with its payments, its history and a form to mark it as paid. */

@@ -11,7 +11,7 @@ import org.justonce.console.page.Labels;
 import org.justonce.console.page.PageUrls;
 import org.justonce.inquiry.DisputeList;
 import org.justonce.order.OrderView;
-import org.justonce.payment.PaymentView;
+import org.justonce.payment.receipt.PaymentView;
 import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.PaymentProviders;
 import org.justonce.provider.reconcile.OnDemandLookups;

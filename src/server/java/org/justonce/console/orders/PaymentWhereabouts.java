@@ -11,7 +11,7 @@ import org.justonce.admin.VisibleReceipts;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.OrderNames;
 import org.justonce.order.query.PaymentList;
-import org.justonce.payment.PaymentView;
+import org.justonce.payment.receipt.PaymentView;
 import org.justonce.payment.receipt.ReceiptPart;
 
 /** Says what became of a payment that does not pay the order for which it arrived. */

@@ -16,8 +16,8 @@ import org.justonce.console.page.PageParameters;
 import org.justonce.node.paging.TimeRange;
 import org.justonce.order.query.OrderList;
 import org.justonce.order.query.PaymentList;
-import org.justonce.payment.Payment;
-import org.justonce.payment.PaymentView;
+import org.justonce.payment.receipt.Payment;
+import org.justonce.payment.receipt.PaymentView;
 import org.justonce.security.CurrentCaller;
 
 /** The console's list of payments. An unapplied payment is money that pays no order. */

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.justonce.console.page.Amounts;
 import org.justonce.order.query.OrderList;
 import org.justonce.order.query.PaymentList;
-import org.justonce.payment.PaymentView;
+import org.justonce.payment.receipt.PaymentView;
 
 /** Finds money that has arrived for open orders, so that nobody duns a customer who has paid. */
 @Named("unapplied")

@@ -2,7 +2,6 @@ package org.justonce.payment.receipt;
 
 import java.time.Instant;
 import org.justonce.payment.Decision;
-import org.justonce.payment.Payment;
 import org.justonce.payment.PaymentConfirmation;
 import org.justonce.payment.PaymentProblem;
 

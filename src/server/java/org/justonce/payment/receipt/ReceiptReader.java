@@ -11,7 +11,6 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.justonce.dialect.SqlQuery;
 import org.justonce.node.json.Nfc;
-import org.justonce.payment.Payment;
 import org.justonce.payment.PaymentConfirmation;
 import org.justonce.payment.hold.AuthorizationStore;
 import org.justonce.payment.reversal.PaymentReversalFact.State;

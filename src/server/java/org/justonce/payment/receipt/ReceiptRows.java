@@ -2,8 +2,6 @@ package org.justonce.payment.receipt;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.justonce.payment.Payment;
-import org.justonce.payment.PaymentView;
 import org.justonce.sql.Database;
 
 /**

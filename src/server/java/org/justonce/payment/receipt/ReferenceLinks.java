@@ -7,7 +7,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.justonce.dialect.SqlChange;
 import org.justonce.node.json.Nfc;
-import org.justonce.payment.Payment;
 import org.justonce.sql.Database;
 
 /**

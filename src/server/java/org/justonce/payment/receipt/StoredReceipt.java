@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.justonce.payment.Payment;
 import org.justonce.payment.PaymentConfirmation;
 import org.justonce.payment.receipt.Receipt.PendingRefund;
 

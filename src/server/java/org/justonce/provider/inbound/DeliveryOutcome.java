@@ -8,7 +8,7 @@ import java.util.Optional;
 import org.justonce.business.Refusal;
 import org.justonce.node.json.NullableText;
 import org.justonce.order.PaymentResult;
-import org.justonce.payment.Payment;
+import org.justonce.payment.receipt.Payment;
 
 /**
  * The result of processing one delivery of a provider's event.

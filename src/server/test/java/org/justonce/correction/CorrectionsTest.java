@@ -14,7 +14,7 @@ import org.justonce.inquiry.Ownership;
 import org.justonce.order.MoneyFixture;
 import org.justonce.order.TestedOrders;
 import org.justonce.payment.AmountRule;
-import org.justonce.payment.PaymentView;
+import org.justonce.payment.receipt.PaymentView;
 import org.justonce.payment.reversal.PaymentReversalFact.Change;
 import org.justonce.refund.booking.PaymentReversalResult;
 

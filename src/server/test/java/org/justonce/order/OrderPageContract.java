@@ -28,8 +28,8 @@ import org.justonce.payment.Arrival;
 import org.justonce.payment.Door;
 import org.justonce.payment.PaymentFact;
 import org.justonce.payment.PaymentProblem;
-import org.justonce.payment.PaymentStore;
 import org.justonce.payment.ProviderTenants;
+import org.justonce.payment.receipt.PaymentStore;
 import org.justonce.sql.Database;
 import org.justonce.sql.Identifiers;
 

@@ -13,9 +13,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.justonce.order.command.OrderDetails;
 import org.justonce.payment.AmountRule;
-import org.justonce.payment.Payment;
 import org.justonce.payment.PaymentFact;
 import org.justonce.payment.PaymentProblem;
+import org.justonce.payment.receipt.Payment;
 
 class OrderTest {
 

@@ -22,10 +22,10 @@ import org.justonce.fixture.TestDatabase;
 import org.justonce.order.command.OrderDetails;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Door;
-import org.justonce.payment.Payment;
 import org.justonce.payment.PaymentFact;
-import org.justonce.payment.PaymentStore;
 import org.justonce.payment.ProviderTenants;
+import org.justonce.payment.receipt.Payment;
+import org.justonce.payment.receipt.PaymentStore;
 import org.justonce.sql.Database;
 import org.justonce.sql.Identifiers;
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.justonce.order.OrderStatus;
 import org.justonce.order.OrderView;
-import org.justonce.payment.PaymentView;
+import org.justonce.payment.receipt.PaymentView;
 import org.justonce.simulation.money.Dimensions.Debt;
 import org.justonce.simulation.money.Dimensions.Incident;
 import org.justonce.simulation.money.Dimensions.Payout;

@@ -14,7 +14,7 @@ import org.justonce.correction.PaymentShare;
 import org.justonce.order.TestedOrders;
 import org.justonce.payment.AmountRule;
 import org.justonce.payment.PaymentFact;
-import org.justonce.payment.PaymentView;
+import org.justonce.payment.receipt.PaymentView;
 import org.justonce.simulation.money.Dimensions.Errand;
 import org.justonce.simulation.money.Truth.Purpose;
 import org.justonce.simulation.money.Truth.TruePayment;

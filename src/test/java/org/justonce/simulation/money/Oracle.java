@@ -14,7 +14,7 @@ import org.justonce.admin.approval.TestedApprovalServices;
 import org.justonce.business.TenantScope;
 import org.justonce.order.OrderStatus;
 import org.justonce.order.OrderView;
-import org.justonce.payment.PaymentView;
+import org.justonce.payment.receipt.PaymentView;
 import org.justonce.payment.reversal.RefundStatus;
 import org.justonce.refund.RefundView;
 import org.justonce.simulation.money.Dimensions.Mistake;

@@ -10,7 +10,7 @@ import org.justonce.order.TestedOrders;
 import org.justonce.order.UngatedCommands;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Decision;
-import org.justonce.payment.PaymentView;
+import org.justonce.payment.receipt.PaymentView;
 import org.justonce.refund.RefundOrder;
 import org.justonce.refund.RefundResult;
 import org.justonce.simulation.money.Truth.TruePayment;

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.justonce.payment.Arrival;
-import org.justonce.payment.PaymentView;
+import org.justonce.payment.receipt.PaymentView;
 import org.justonce.payment.reversal.RefundStatus;
 import org.justonce.refund.RefundKey;
 import org.justonce.refund.RefundOrder;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.justonce.payment.PaymentView;
+import org.justonce.payment.receipt.PaymentView;
 import org.justonce.payment.receipt.Reversal;
 import org.justonce.simulation.money.Truth.Purpose;
 import org.justonce.simulation.money.Truth.TruePayment;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.justonce.business.TenantScope;
 import org.justonce.payment.AmountRule;
-import org.justonce.payment.PaymentView;
+import org.justonce.payment.receipt.PaymentView;
 import org.justonce.payment.receipt.Receipt;
 import org.justonce.payment.receipt.Reversal;
 import org.justonce.simulation.money.OperatorCommands.CorrectionKind;

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import org.justonce.payment.Arrival;
-import org.justonce.payment.PaymentView;
+import org.justonce.payment.receipt.PaymentView;
 import org.justonce.refund.RefundOrder;
 import org.justonce.refund.RefundRecord;
 import org.justonce.refund.RefundResult;

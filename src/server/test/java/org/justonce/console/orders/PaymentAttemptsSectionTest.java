@@ -7,8 +7,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.justonce.payment.Payment;
-import org.justonce.payment.PaymentView;
+import org.justonce.payment.receipt.Payment;
+import org.justonce.payment.receipt.PaymentView;
 import org.justonce.provider.checkout.PaymentAttemptView;
 
 /** Tests the section of the console's order page that lists payment attempts. */

@@ -19,8 +19,8 @@ import org.justonce.fixture.TestDatabase;
 import org.justonce.order.Order;
 import org.justonce.order.OrderView;
 import org.justonce.order.Receivable;
-import org.justonce.payment.Payment;
-import org.justonce.payment.PaymentView;
+import org.justonce.payment.receipt.Payment;
+import org.justonce.payment.receipt.PaymentView;
 import org.justonce.sql.Database;
 import org.justonce.sql.ListQuery;
 

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.justonce.correction.Correction;
 import org.justonce.order.query.PaymentList.Dismissal;
 import org.justonce.payment.AmountRule;
-import org.justonce.payment.PaymentView;
+import org.justonce.payment.receipt.PaymentView;
 
 /** Tests finding out what became of a payment that does not pay its order. */
 class StrayedPaymentsTest extends ReceiptFixture {

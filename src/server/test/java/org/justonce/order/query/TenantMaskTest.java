@@ -13,7 +13,7 @@ import org.justonce.correction.Correction;
 import org.justonce.order.HistoryView;
 import org.justonce.payment.AmountRule;
 import org.justonce.payment.Decision;
-import org.justonce.payment.PaymentView;
+import org.justonce.payment.receipt.PaymentView;
 import org.justonce.security.CurrentCaller;
 
 /** Tests what an operator of one tenant reads about money that also concerns another. */

@@ -1,4 +1,4 @@
-package org.justonce.payment;
+package org.justonce.payment.receipt;
 
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
@@ -17,6 +17,11 @@ import org.justonce.container.NodeSingleton;
 import org.justonce.dialect.Inserted;
 import org.justonce.dialect.SqlChange;
 import org.justonce.node.json.Nfc;
+import org.justonce.payment.Arrival;
+import org.justonce.payment.Door;
+import org.justonce.payment.PaymentFact;
+import org.justonce.payment.PaymentProblem;
+import org.justonce.payment.ProviderTenants;
 import org.justonce.sql.Database;
 import org.justonce.sql.Identifiers;
 import org.justonce.sql.LayersUnit;

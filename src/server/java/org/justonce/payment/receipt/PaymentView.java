@@ -1,7 +1,8 @@
-package org.justonce.payment;
+package org.justonce.payment.receipt;
 
+import org.justonce.payment.Door;
+import org.justonce.payment.ResolutionAction;
 import static org.justonce.text.SharedJson.JSON;
-
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonValue;

@@ -1,4 +1,4 @@
-package org.justonce.payment;
+package org.justonce.payment.receipt;
 
 import jakarta.persistence.Basic;
 import jakarta.persistence.Column;
@@ -19,8 +19,13 @@ import java.util.Optional;
 import org.justonce.business.Refusal;
 import org.justonce.dialect.SqlChange;
 import org.justonce.node.json.Nfc;
-import org.justonce.payment.receipt.Receipt;
-import org.justonce.payment.receipt.ReceiptPart;
+import org.justonce.payment.Decision;
+import org.justonce.payment.Door;
+import org.justonce.payment.JournalMarks;
+import org.justonce.payment.PaymentConfirmation;
+import org.justonce.payment.PaymentFact;
+import org.justonce.payment.PaymentProblem;
+import org.justonce.payment.ResolutionAction;
 import org.justonce.platform.ProblemType;
 import org.justonce.sql.Identifiers;
 import org.justonce.sql.StoredInstant;
