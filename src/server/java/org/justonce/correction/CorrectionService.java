@@ -113,7 +113,7 @@ public record CorrectionService(
     return applying.rejection().isPresent()
         ? rejected(applying.rejection().get())
         : planLeaving(
-            payment, decision, applying.risk().orElseThrow().effects(), applying::execute);
+            receipt, payment, decision, applying.risk().orElseThrow().effects(), applying::execute);
   }
 
   /** A move to no order makes the payment unapplied again, even if it is marked as refunded. */
@@ -128,7 +128,7 @@ public record CorrectionService(
     Runnable booking = () -> bookkeeper.book(receipt, Arrival.byOperator(decision));
     return refusalToLeaveOrder(receipt.current(), payment)
         .map(CorrectionResult::rejected)
-        .orElseGet(() -> planLeaving(payment, decision, List.of(), booking));
+        .orElseGet(() -> planLeaving(receipt, payment, decision, List.of(), booking));
   }
 
   private static Optional<Refusal> refusalToLeaveOrder(Receipt receipt, Payment payment) {
@@ -143,7 +143,11 @@ public record CorrectionService(
 
   /** Plans taking the payment from its order, and then the next step, which has these effects. */
   private Plan<CorrectionResult> planLeaving(
-      Payment payment, Decision decision, List<OrderEffect> nextEffects, Runnable nextStep) {
+      LockedReceipt receipt,
+      Payment payment,
+      Decision decision,
+      List<OrderEffect> nextEffects,
+      Runnable nextStep) {
     List<OrderEffect> effects = new ArrayList<>(allocations.effectsOfUnapplying(payment));
     effects.addAll(nextEffects);
     return planned(
@@ -153,9 +157,9 @@ public record CorrectionService(
         () -> {
           if (payment.lacksProviderReport()) {
             // Only a payment that is stored as unconfirmed can later be dismissed as no money.
-            payment.setConfirmation(PaymentConfirmation.OPEN);
+            receipt.markUnconfirmed(payment);
           }
-          allocations.unapply(payment, decision);
+          allocations.unapply(receipt, payment, decision);
           nextStep.run();
         });
   }
@@ -171,7 +175,7 @@ public record CorrectionService(
             payment.amountMinor(),
             payment.currency(),
             () -> {
-              payment.reopen();
+              locked.reopen(payment);
               bookkeeper.book(locked, Arrival.byOperator(decision));
             });
   }

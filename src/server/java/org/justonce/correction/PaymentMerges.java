@@ -100,7 +100,7 @@ public record PaymentMerges(
         () -> {
           LockedReceipt ofDuplicate = locked.get(duplicate.id());
           pair.copiedReversals().forEach(copy -> bookkeeper.remove(ofDuplicate, copy, arrival));
-          allocations.unapply(duplicate, decision);
+          allocations.unapply(ofDuplicate, duplicate, decision);
           LockedReceipt joint = joinReceipts(pair, locked.get(kept.id()), ofDuplicate, arrival);
           allocations.merge(joint, kept, duplicate, lowerMinor, decision, arrival);
           bookkeeper.book(joint, arrival);
@@ -117,6 +117,7 @@ public record PaymentMerges(
   private LockedReceipt joinReceipts(
       PaymentPair pair, LockedReceipt ofKept, LockedReceipt ofDuplicate, Arrival arrival) {
     if (pair.isOneReceipt()) {
+      ofKept.absorb(ofDuplicate);
       return ofKept;
     }
     if (pair.isConfirmation() || pair.duplicateReceipt().parts().size() > 1) {

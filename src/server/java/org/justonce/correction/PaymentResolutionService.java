@@ -103,7 +103,7 @@ public record PaymentResolutionService(
             () ->
                 found == null
                     ? planAllocation(receipt, payment, order, rule, decision)
-                    : planReplacement(payment, order, fact, rule, decision));
+                    : planReplacement(receipt, payment, order, fact, rule, decision));
   }
 
   private static List<FieldError> errorsOf(FoundData found) {
@@ -163,13 +163,18 @@ public record PaymentResolutionService(
   /** False for a split's share, a further report, and a payment that has left an order. */
   private static boolean hasProviderNamed(Order order, Payment payment) {
     return order.id().equals(payment.namedOrderId())
-        && payment.door() != Door.OPERATOR
+        && payment.channel() != Door.OPERATOR
         && !payment.hasGeneratedRef()
         && !Payment.ALLOCATION_REVERSED.equals(payment.reason());
   }
 
   private Plan<ResolutionResult> planReplacement(
-      Payment unreadable, Order order, PaymentFact fact, AmountRule rule, Decision decision) {
+      LockedReceipt receipt,
+      Payment unreadable,
+      Order order,
+      PaymentFact fact,
+      AmountRule rule,
+      Decision decision) {
     Plan<PaymentResult> payment =
         orderService.planPayment(
             fact,
@@ -182,7 +187,7 @@ public record PaymentResolutionService(
           if (payment.execute() instanceof PaymentResult.Refused refused) {
             return new ResolutionResult.Refused(refused.refusal());
           }
-          unreadable.dismissFor(payments.find(fact).orElseThrow(), decision, StoredInstant.now());
+          receipt.dismissFor(unreadable, payments.find(fact).orElseThrow(), decision);
           history.resolved(order, unreadable, decision, StoredInstant.now());
           return resolved(unreadable);
         };
@@ -217,7 +222,7 @@ public record PaymentResolutionService(
             .or(
                 () ->
                     action == ResolutionAction.DISMISS
-                        ? receipt.refusalToDismiss(payment)
+                        ? DismissalRule.rejectionOf(receipt, payment)
                         : Optional.empty());
     if (rejection.isPresent()) {
       return rejected(rejection.get());
@@ -226,7 +231,7 @@ public record PaymentResolutionService(
     return Plan.of(
         orders.riskOfOutflow(payment, payment.isReadable() ? payment.amountMinor() : 0),
         () -> {
-          payment.end(action, decision, StoredInstant.now());
+          receipt.end(payment, action, decision);
           order.ifPresent(
               intended -> history.resolved(intended, payment, decision, StoredInstant.now()));
           bookkeeper.book(receipt, Arrival.byOperator(decision));
@@ -236,7 +241,7 @@ public record PaymentResolutionService(
 
   private static Optional<Refusal> check(
       LockedReceipt receipt, Payment payment, ResolutionAction action) {
-    return payment.refusalTo(action).or(() -> receipt.current().refusalToUse(payment.id()));
+    return payment.rejectionOf(action).or(() -> receipt.current().refusalToUse(payment.id()));
   }
 
   private ResolutionResult resolved(Payment payment) {

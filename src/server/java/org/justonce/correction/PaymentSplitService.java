@@ -32,7 +32,6 @@ import org.justonce.payment.receipt.Payment;
 import org.justonce.payment.receipt.PaymentStore;
 import org.justonce.payment.receipt.PaymentView;
 import org.justonce.payment.receipt.Receipt;
-import org.justonce.sql.StoredInstant;
 
 /**
  * Divides an unapplied payment (one that has paid no order) among orders: all shares are applied,
@@ -75,7 +74,7 @@ public record PaymentSplitService(
     }
     Receipt receipt = locked.current();
     return payment
-        .refusalTo(ResolutionAction.SPLIT)
+        .rejectionOf(ResolutionAction.SPLIT)
         .or(() -> checkOwner(payment))
         .or(() -> receipt.refusalToUse(paymentId))
         .or(() -> checkSum(payment, shares))
@@ -123,7 +122,7 @@ public record PaymentSplitService(
 
   private ResolutionResult split(
       LockedReceipt receipt, Payment original, SplitReversals reversals, Decision decision) {
-    original.end(ResolutionAction.SPLIT, decision, StoredInstant.now());
+    receipt.end(original, ResolutionAction.SPLIT, decision);
     Map<String, String> rowIds = new HashMap<>();
     for (PaymentShare share : reversals.shares()) {
       Payment row = receipt.addShare(original, share.orderId(), share.amountMinor(), Payment.SHARE);
@@ -137,7 +136,7 @@ public record PaymentSplitService(
     }
 
     Receipt assigned = reversals.assign(rowIds::get);
-    receipt.takeSharesFrom(assigned);
+    receipt.reversals().takeSharesFrom(assigned);
     Arrival arrival = Arrival.byOperator(decision.operator());
     for (PaymentShare share : reversals.shares()) {
       Payment row = receipt.payment(rowIds.get(share.orderId()));
@@ -149,7 +148,8 @@ public record PaymentSplitService(
           share.rule(),
           decision,
           arrival);
-      receipt.takeSharesFrom(assigned); // Paying an order with a hold reloads the reversals.
+      // Paying an order with a hold reloads the reversals.
+      receipt.reversals().takeSharesFrom(assigned);
     }
     bookkeeper.book(receipt, receipt.current(), Arrival.byOperator(decision));
     return new ResolutionResult.Resolved(PaymentView.of(original), false);

@@ -95,7 +95,7 @@ public record RecordedPayments(
         MoneyAtRisk.onOrders(List.of(), fact.amountMinor(), minor, fact.currency())
             .withTenant(tenant),
         () -> {
-          payment.recordAgain(fact.amountMinor());
+          known.get().recordAgain(payment, fact.amountMinor());
           return book(known.get(), arrival);
         });
   }

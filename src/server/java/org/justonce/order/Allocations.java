@@ -18,7 +18,6 @@ import org.justonce.payment.ProviderTenants;
 import org.justonce.payment.hold.PaymentAuthorization;
 import org.justonce.payment.receipt.LockedReceipt;
 import org.justonce.payment.receipt.Payment;
-import org.justonce.payment.receipt.PaymentStore;
 import org.justonce.payment.receipt.Receipt;
 import org.justonce.payment.receipt.ReversalAssignment;
 import org.justonce.sql.StoredInstant;
@@ -30,7 +29,6 @@ import org.justonce.sql.StoredInstant;
 @NodeSingleton
 public record Allocations(
     OrderStore orders,
-    PaymentStore payments,
     ReceiptBookkeeper bookkeeper,
     OrderHistory history,
     AuthorizationLifecycle authorizations,
@@ -65,17 +63,7 @@ public record Allocations(
       Arrival arrival) {
     Instant now = StoredInstant.now();
     PaymentFact fact = payment.factFor(order.id());
-    Instant dueAgainUntil =
-        returnedMinor == 0 ? null : receipt.current().lastReversedAt(payment.id()).orElseThrow();
-    Payment applied = payment;
-    if (payments.hasReference(order.id(), payment.providerRef())) {
-      // Two providers can use the same reference, but an order has each reference once.
-      applied = receipt.addRenamedCopy(payment, order.id(), now);
-      payment.dismissFor(applied, decision, now);
-    } else {
-      payment.applyTo(order.id(), decision, now);
-    }
-    applied.setDueAgainUntil(dueAgainUntil);
+    receipt.apply(payment, order.id(), returnedMinor != 0, decision, now);
     order.addReturned(returnedMinor);
     orders.write(
         credit(
@@ -92,7 +80,7 @@ public record Allocations(
     if (order.isManualCapture()) {
       // A provider may report a hold's uncaptured rest as a refund. This deletes such a refund.
       authorizations.releaseUnneeded(order);
-      receipt.reloadReversals();
+      receipt.reversals().reload();
     }
   }
 
@@ -143,15 +131,17 @@ public record Allocations(
   }
 
   /** Takes a payment from its order, if it has one, on an operator's decision. */
-  public void unapply(Payment payment, Decision decision) {
+  public void unapply(LockedReceipt receipt, Payment payment, Decision decision) {
     Arrival arrival = Arrival.byOperator(decision);
     Optional<Order> paid = orders.lock(payment.orderId());
-    paid.ifPresent(order -> takeFromOrder(payment, order, Payment.ALLOCATION_REVERSED, arrival));
+    paid.ifPresent(
+        order -> takeFromOrder(receipt, payment, order, Payment.ALLOCATION_REVERSED, arrival));
   }
 
   /** Takes a payment from its order. The order's write-off relied on it, and is undone too. */
-  public void takeFromOrder(Payment payment, Order order, String reason, Arrival arrival) {
-    payment.unapply(reason);
+  public void takeFromOrder(
+      LockedReceipt receipt, Payment payment, Order order, String reason, Arrival arrival) {
+    receipt.unapply(payment, reason);
     order.add(-payment.amountMinor(), -order.amounts().writtenOffMinor());
     history.noted(order, Payment.ALLOCATION_REVERSED, payment, payment.amountMinor(), arrival);
     orders.journal().recordWriteOff(order.id(), arrival);

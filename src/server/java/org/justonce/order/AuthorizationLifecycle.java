@@ -46,7 +46,7 @@ record AuthorizationLifecycle(
   void attachOrRelease(Order order, PaymentAuthorization hold, Arrival arrival) {
     Optional<Payment> payment = findUnconfirmedPayment(order, hold);
     if (payment.isPresent()) {
-      payment.get().setConfirmation(PaymentConfirmation.HELD);
+      payments.markHeld(payment.get());
       attach(order, hold, arrival);
     } else if (!order.isWaiting()) {
       releaseUnneeded(order);

@@ -8,7 +8,6 @@ import org.justonce.container.NodeSingleton;
 import org.justonce.payment.AmountRule;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Decision;
-import org.justonce.payment.PaymentConfirmation;
 import org.justonce.payment.PaymentFact;
 import org.justonce.payment.PaymentProblem;
 import org.justonce.payment.ProviderTenants;
@@ -133,12 +132,13 @@ public record AuthorizationService(
     if (paymentId != null) {
       LockedReceipt receipt = locks.lock(paymentId);
       Payment payment = receipt.payment(paymentId);
-      payment.setConfirmation(PaymentConfirmation.OPEN);
-      allocations.takeFromOrder(payment, order, "not-captured", arrival);
-      payment.end(
+      receipt.markUnconfirmed(payment);
+      allocations.takeFromOrder(receipt, payment, order, "not-captured", arrival);
+      receipt.end(
+          payment,
           ResolutionAction.DISMISS,
-          Decision.byProvider(payment.provider(), "Its authorization has ended without a capture."),
-          StoredInstant.now());
+          Decision.byProvider(
+              payment.provider(), "Its authorization has ended without a capture."));
       bookkeeper.book(receipt, arrival);
     }
   }
@@ -204,7 +204,7 @@ public record AuthorizationService(
             order,
             AmountRule.ACCEPT_DIFFERENCE,
             decision,
-            new Arrival(payment.door(), null, null));
+            new Arrival(payment.channel(), null, null));
       }
       bookkeeper.book(receipt, Arrival.byNobody());
     }
@@ -214,7 +214,7 @@ public record AuthorizationService(
   private boolean wasRejectedOnlyForItsAmount(Receipt receipt, Payment payment, Order order) {
     return order.isWaiting()
         && PaymentProblem.AMOUNT_MISMATCH.code().equals(payment.reason())
-        && payment.refusalTo(ResolutionAction.APPLY).isEmpty()
+        && payment.rejectionOf(ResolutionAction.APPLY).isEmpty()
         && receipt.refusalToUse(payment.id()).isEmpty()
         && allocations
             .check(order, payment.factFor(order.id()), AmountRule.ACCEPT_DIFFERENCE)

@@ -114,17 +114,17 @@ public class EarlyPayments {
     if (!payment.isUndecided() || !receipt.current().requests().isEmpty()) {
       return;
     }
-    Arrival arrival = new Arrival(payment.door(), null, null);
+    Arrival arrival = new Arrival(payment.channel(), null, null);
     Optional<Refusal> rejection =
         allocations
             .check(order, payment.factFor(order.id()), AmountRule.MUST_FIT)
             .or(order::refusalUnlessWaiting);
     if (rejection.isEmpty()) {
-      payment.clearResolution();
+      receipt.reopen(payment);
       Decision decision = Decision.byProvider(payment.provider(), "Its order was placed again.");
       allocations.allocate(receipt, payment, 0, order, AmountRule.MUST_FIT, decision, arrival);
     } else if (payment.isFor(order.id())) {
-      payment.reject(rejection.get().problem());
+      receipt.reject(payment, rejection.get().problem());
     }
     bookkeeper.book(receipt, arrival);
   }

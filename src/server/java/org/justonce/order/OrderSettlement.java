@@ -235,8 +235,7 @@ record OrderSettlement(
     Arrival arrival = attempt.arrival();
     Payment payment = receipt.payment(verdict.payment().id());
     long returnedMinor = verdict.returnedMinor(attempt);
-    payment.clearResolution();
-    payment.correctAmount(attempt.fact().amountMinor());
+    receipt.recordAgain(payment, attempt.fact().amountMinor());
     String reporter = Objects.requireNonNullElse(arrival.actor(), order.tenant());
     Decision decision = new Decision(reporter, "It was reported as the payment of this order.");
     allocations.allocate(receipt, payment, returnedMinor, order, attempt.rule(), decision, arrival);

@@ -80,7 +80,7 @@ record OrderTermination(
       return;
     }
     Map<String, LockedReceipt> receipts = locks.lockReceiptsOf(order);
-    receipts.forEach((paymentId, receipt) -> receipt.payment(paymentId).unapply(reason));
+    receipts.forEach((paymentId, receipt) -> receipt.unapply(receipt.payment(paymentId), reason));
     order.add(-paidMinor, 0);
     receipts.values().stream().distinct().forEach(receipt -> bookkeeper.book(receipt, arrival));
     history.noted(

@@ -101,14 +101,14 @@ public record ReceiptBookkeeper(
   /** Takes a refund or dispute from its orders, deletes it, and reverses it in the journal. */
   public void remove(LockedReceipt receipt, Reversal reversal, Arrival arrival) {
     takeFromOrders(receipt, reversal);
-    receipt.deleteReversal(reversal);
+    receipt.reversals().delete(reversal);
     orders.journal().recordDeletedReversal(reversal.id(), arrival);
   }
 
   /** Takes a refund from its receipt and orders. It then counts as one of an unknown payment. */
   public void unlink(LockedReceipt receipt, Reversal refund, Arrival arrival) {
     takeFromOrders(receipt, refund);
-    receipt.unlinkReversal(refund);
+    receipt.reversals().unlink(refund);
     orders.journal().recordUnlinkedReversal(refund.id(), arrival);
     orders.journal().recordReceipt(receipt, arrival);
   }

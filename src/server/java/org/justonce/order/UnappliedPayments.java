@@ -164,11 +164,12 @@ public record UnappliedPayments(
         || receipts.paymentIdOf(recorded.at(otherProvider)).isPresent()) {
       return false;
     }
-    payment.dismissFor(
+    receipt.dismissFor(
+        payment,
         null,
         Decision.byProvider(
-            payment.provider(), "It is booked at " + otherProvider + ", which shares the account."),
-        StoredInstant.now());
+            payment.provider(),
+            "It is booked at " + otherProvider + ", which shares the account."));
     orders.journal().recordReceipt(receipt, Arrival.byNobody());
     return true;
   }
@@ -193,12 +194,15 @@ public record UnappliedPayments(
    */
   void replaceDiscardedReason(PaymentFact report, Refusal rejection) {
     Predicate<Payment> isRepeated = row -> row.isDiscarded() && row.isRepeatedBy(report);
-    payments
-        .find(report)
-        .filter(isRepeated)
-        .map(row -> locks.lock(row.id()).payment(row.id()))
-        .filter(isRepeated)
-        .ifPresent(row -> row.reject(rejection.problem()));
+    Payment found = payments.find(report).filter(isRepeated).orElse(null);
+    if (found == null) {
+      return;
+    }
+    LockedReceipt receipt = locks.lock(found.id());
+    Payment payment = receipt.payment(found.id());
+    if (isRepeated.test(payment)) {
+      receipt.reject(payment, rejection.problem());
+    }
   }
 
   /**
@@ -250,7 +254,7 @@ public record UnappliedPayments(
         && row.hasAmountOf(fact)
         && (!channel.isFromProvider()
             || (channel == Door.QUEUE
-                && row.door() == Door.CALLBACK
+                && row.channel() == Door.CALLBACK
                 && Identifiers.isWellFormed(row.namedOrderId())));
   }
 }

@@ -131,7 +131,7 @@ public record UnconfirmedPayments(
    * for B by JMS. The provider's webhook still names A.
    */
   private static boolean repeatsMessage(Payment existing, PaymentFact report, Arrival arrival) {
-    return existing.door() == Door.QUEUE
+    return existing.channel() == Door.QUEUE
         && existing.orderId() != null
         && existing.hasAmountOf(report)
         && arrival.door() == Door.CALLBACK

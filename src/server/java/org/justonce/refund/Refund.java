@@ -361,19 +361,21 @@ public class Refund {
   /** Updates the receipt's copy of this refund, so that booking the receipt sees its new state. */
   public void copyTo(LockedReceipt receipt) {
     String partId = receipt.current().request(id).map(RequestedRefund::partId).orElse(paymentId);
-    receipt.noteRequest(
-        new RequestedRefund(
-            id,
-            partId,
-            provider,
-            amountMinor,
-            requestedAt,
-            isPending(),
-            wasSent(),
-            Nfc.normalize(refundRef),
-            requestedBy,
-            sentBy,
-            reversalId));
+    receipt
+        .reversals()
+        .noteRequest(
+            new RequestedRefund(
+                id,
+                partId,
+                provider,
+                amountMinor,
+                requestedAt,
+                isPending(),
+                wasSent(),
+                Nfc.normalize(refundRef),
+                requestedBy,
+                sentBy,
+                reversalId));
   }
 
   public HistoryNote toHistoryNote(String type, Arrival arrival) {

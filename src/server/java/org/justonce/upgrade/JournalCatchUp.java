@@ -81,7 +81,7 @@ public class JournalCatchUp {
 
   private static PlainPayment plainPayment(ResultSet row) throws SQLException {
     Payment payment = Payment.copyOf(row);
-    Arrival arrival = new Arrival(payment.door(), null, null);
+    Arrival arrival = new Arrival(payment.channel(), null, null);
     String tenant = row.getString("order_tenant");
     return new PlainPayment(
         payment.id(), Journal.paymentEntry(payment, tenant, row.getString("reference"), arrival));

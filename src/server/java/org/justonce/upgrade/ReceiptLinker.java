@@ -18,7 +18,6 @@ import org.justonce.payment.receipt.ReferenceLinks;
 import org.justonce.payment.receipt.RequestedRefund;
 import org.justonce.payment.receipt.ReversalAssignment;
 import org.justonce.sql.Database;
-import org.justonce.sql.StoredInstant;
 
 /**
  * Fills in {@code receipt_id} and {@code payment_id} where a row has only its provider's reference.
@@ -98,7 +97,7 @@ public class ReceiptLinker {
           && part.use() == ReceiptPart.Use.POSSIBLE_DUPLICATE
           && first.isRepeatedBy(receipt.row(part.id()).factFor(part.intendedOrderId()))) {
         Decision decision = Decision.byProvider(first.provider(), "It repeats the first report.");
-        receipt.payment(part.id()).end(ResolutionAction.DISMISS, decision, StoredInstant.now());
+        receipt.end(receipt.payment(part.id()), ResolutionAction.DISMISS, decision);
       }
     }
   }

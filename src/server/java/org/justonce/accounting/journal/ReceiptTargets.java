@@ -90,7 +90,7 @@ record ReceiptTargets(
   private TargetAmount ofPayment(ReceiptPart part) {
     Payment row = payments.get(part.id());
     // A row that a split has made counts as having arrived by the channel of the original.
-    Door channel = payments.getOrDefault(row.splitFrom(), row).door();
+    Door channel = payments.getOrDefault(row.splitFrom(), row).channel();
     return new TargetAmount(
         positionOf(part, EntryKind.PAYMENT, part.id(), receipt.provider(), null),
         part.amountMinor(),

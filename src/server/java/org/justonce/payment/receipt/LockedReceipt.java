@@ -4,48 +4,47 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import org.justonce.business.AmountFormat;
-import org.justonce.business.Refusal;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Decision;
 import org.justonce.payment.Door;
 import org.justonce.payment.PaymentConfirmation;
 import org.justonce.payment.PaymentFact;
-import org.justonce.payment.PaymentProblem;
 import org.justonce.payment.ResolutionAction;
-import org.justonce.payment.reversal.PaymentReversal;
-import org.justonce.payment.reversal.PaymentReversalFact;
-import org.justonce.payment.reversal.PaymentReversalStore;
-import org.justonce.payment.reversal.RefundStatus;
-import org.justonce.sql.Database;
+import org.justonce.platform.ProblemType;
 import org.justonce.sql.StoredInstant;
 
 /**
- * A receipt that this transaction has locked and loaded. A command changes the receipt through this
- * object, which writes each change and remembers it, so that nothing is loaded twice. The command
- * then hands it to the bookkeeper of the package {@code order}.
+ * A receipt that this transaction has locked and loaded, with all changes that its payments can
+ * undergo. (The one exception, {@link PaymentStore#markHeld}, moves no money.)
+ *
+ * <p>A command locks a row with {@link #payment}, checks it, and passes it to one of the methods
+ * here. They throw {@link IllegalArgumentException} for a payment that was obtained in any other
+ * way. Refunds and disputes change through {@link #reversals}. Each change shows in {@link
+ * #current}, so nothing is loaded twice. No method changes an order: the command hands the receipt
+ * to the bookkeeper of the package {@code order} afterwards.
  */
 public final class LockedReceipt {
 
   private final PaymentStore payments;
-  private final PaymentReversalStore reversals;
-  private final Database database;
   private final StoredReceipt stored;
+  private final LockedReversals reversals;
+
+  /** The entities that were locked for this receipt. Its other rows are copies. */
+  private final Set<Payment> lockedRows = new HashSet<>();
+
   private final Set<String> absorbedIds = new HashSet<>();
   private Receipt lastBooked;
 
   LockedReceipt(ReceiptStore store, StoredReceipt stored) {
     this.payments = store.payments();
-    this.reversals = store.reversals();
-    this.database = store.database();
     this.stored = stored;
+    this.reversals = new LockedReversals(store, stored);
     this.lastBooked = stored.toReceipt();
   }
 
   public String id() {
-    return lastBooked.id();
+    return stored.id();
   }
 
   /** The receipt with all changes so far. */
@@ -72,87 +71,87 @@ public final class LockedReceipt {
     return stored.row(paymentId).isPresent();
   }
 
-  /** Locks one of the rows, and returns its entity. Changes to it show in {@link #current}. */
+  public LockedReversals reversals() {
+    return reversals;
+  }
+
+  /** Locks one of the rows, so that it can be changed, and returns its entity. */
   public Payment payment(String paymentId) {
     Payment entity = payments.lock(paymentId);
     stored.rows.set(stored.rows.indexOf(row(paymentId)), entity);
+    lockedRows.add(entity);
     return entity;
   }
 
-  /** Adds a provider's further report under a reference of this receipt, as unapplied. */
-  public Payment addFurtherReport(PaymentFact report, Arrival arrival) {
-    Payment row = Payment.furtherReport(id(), report, arrival.door());
-    return insert(row, payments.soleTenant(report.provider()), arrival.rawEvent());
-  }
-
-  /** Adds an unapplied share of one of this receipt's payments. The order's id may be null. */
-  public Payment addShare(Payment original, String orderId, long amountMinor, String reason) {
-    Payment share = original.newShare(stored.rows.get(0), orderId, amountMinor, reason);
-    return insert(share, original.tenant(), null);
-  }
-
-  private Payment insert(Payment row, String tenant, String event) {
-    long earlierRows =
-        stored.rows.stream()
-            .filter(other -> other.hasGeneratedRef() && other.provider().equals(row.provider()))
-            .filter(other -> other.reportedRef().equals(row.reportedRef()))
-            .count();
-    return add(payments.insertFurther(row, earlierRows, tenant, event));
-  }
-
-  /** Adds a copy of a payment with the reference {@code provider:reference}, on this order. */
-  public Payment addRenamedCopy(Payment original, String orderId, Instant now) {
-    PaymentFact renamed = original.factFor(orderId).withNamedReference();
-    payments.tryInsertApplied(renamed, Door.OPERATOR, now);
-    Payment copy = payments.lock(payments.find(renamed).orElseThrow().id());
-    copy.setConfirmation(
-        original.isUnconfirmed() ? PaymentConfirmation.OPEN : PaymentConfirmation.CONFIRMED);
-    copy.setReceiptId(id());
-    return add(copy);
-  }
-
-  private Payment add(Payment row) {
-    stored.rows.add(row);
-    return row;
-  }
-
-  /** Takes over all rows of another receipt, which must not be used afterwards. */
-  public void absorb(LockedReceipt other) {
-    stored.rows.addAll(other.stored.rows);
-    stored.reversals.putAll(other.stored.reversals);
-    stored.requests.putAll(other.stored.requests);
-    stored.pendingRefunds.addAll(other.stored.pendingRefunds);
-    other.stored.rows.forEach(row -> absorbedIds.add(row.id()));
-    linkRows();
-    lastBooked = current();
+  private Payment requireLocked(Payment payment) {
+    if (!lockedRows.contains(payment)) {
+      throw new IllegalArgumentException(
+          "payment %s was not locked through receipt %s".formatted(payment.id(), id()));
+    }
+    return payment;
   }
 
   /**
-   * Joins two rows that are the same money, and changes no order's balance.
+   * Applies an unapplied payment to an order.
    *
-   * @param duplicate is dismissed; it must pay no order
-   * @param keptMinor the new amount of the row that stays; any more of the duplicate stays
-   *     unapplied
+   * @param isShort whether the refunds and disputes so far have taken money that the order then
+   *     never gets; see {@link ReceiptPart#dueAgainUntil}
    */
-  public void merge(Payment kept, Payment duplicate, long keptMinor, Decision decision) {
-    if (duplicate.status() == Payment.Status.REFUNDED) {
-      duplicate.reopen();
+  public void apply(
+      Payment payment, String orderId, boolean isShort, Decision decision, Instant now) {
+    Payment applied = requireLocked(payment);
+    Instant dueAgainUntil = isShort ? current().lastReversedAt(payment.id()).orElseThrow() : null;
+    if (payments.hasReference(orderId, payment.providerRef())) {
+      // Two providers can use the same reference, but an order has each reference once.
+      applied = addRenamedCopy(payment, orderId, now);
+      payment.dismissFor(applied, decision, now);
+    } else {
+      payment.applyTo(orderId, decision, now);
     }
-    // If the kept row has come from another receipt, later reports still name the duplicate's
-    // reference. The duplicate then points to the kept row, so that they find the money.
-    boolean needsPointer = absorbedIds.contains(kept.id()) && !kept.isSplit();
-    duplicate.dismissFor(needsPointer ? kept : null, decision, StoredInstant.now());
-    long excessMinor = duplicate.amountMinor() - keptMinor;
-    if (excessMinor > 0) {
-      addShare(duplicate, kept.relatedOrderId(), excessMinor, Payment.REMAINDER);
-    }
-    kept.correctAmount(keptMinor);
-    if (kept.lacksProviderReport() && !duplicate.isUnconfirmed()) {
-      kept.setConfirmation(PaymentConfirmation.MERGED);
-      rows().stream()
-          .filter(share -> !kept.holdsMoney() && share.isUnconfirmed())
-          .forEach(share -> payment(share.id()).setConfirmation(PaymentConfirmation.MERGED));
-    }
+    applied.setDueAgainUntil(dueAgainUntil);
+  }
+
+  /** Takes a payment from its order, which becomes its intended one. */
+  public void unapply(Payment payment, String reason) {
+    requireLocked(payment).unapply(reason);
+  }
+
+  /** Notes why the order that an unapplied payment names does not take it. */
+  public void reject(Payment payment, ProblemType problem) {
+    requireLocked(payment).reject(problem);
+  }
+
+  /**
+   * Ends a payment without an order: as refunded, dismissed or split.
+   *
+   * @throws IllegalStateException if {@link Payment#rejectionOf} does not allow the action
+   */
+  public void end(Payment payment, ResolutionAction action, Decision decision) {
+    requireLocked(payment).end(action, decision, StoredInstant.now());
+  }
+
+  /**
+   * Dismisses an unapplied payment because another row holds its money.
+   *
+   * @param replacement may belong to another receipt; null leaves it unnamed
+   */
+  public void dismissFor(Payment payment, Payment replacement, Decision decision) {
+    requireLocked(payment).dismissFor(replacement, decision, StoredInstant.now());
+  }
+
+  /** Makes a refunded payment unapplied again. An unapplied one stays so. */
+  public void reopen(Payment payment) {
+    requireLocked(payment).reopen();
+  }
+
+  /** Makes a payment unapplied, with a new amount. No order or other row may have its money. */
+  public void recordAgain(Payment payment, long amountMinor) {
+    requireLocked(payment).recordAgain(amountMinor);
+  }
+
+  /** Notes that no provider has reported or holds the money, so that it can be dismissed. */
+  public void markUnconfirmed(Payment payment) {
+    requireLocked(payment).setConfirmation(PaymentConfirmation.OPEN);
   }
 
   /**
@@ -173,38 +172,87 @@ public final class LockedReceipt {
   }
 
   /**
-   * Why a row cannot be dismissed as no money. If a provider's report has contradicted a record,
-   * only one of the two can go, and what stays must cover the report.
+   * Joins two rows that are the same money.
+   *
+   * @param duplicate is dismissed; it must pay no order
+   * @param keptMinor the new amount of the row that stays; any more of the duplicate stays
+   *     unapplied
    */
-  public Optional<Refusal> refusalToDismiss(Payment dismissed) {
-    Receipt receipt = current();
-    if (receipt.isOnlyPartAndRefunded(dismissed.id())) {
-      return Optional.of(
-          PaymentProblem.conflict(
-              "The payment has a refund, which would no longer count. Merge it with the right payment, or record it again with the right amount."));
+  public void merge(Payment kept, Payment duplicate, long keptMinor, Decision decision) {
+    requireLocked(kept);
+    if (duplicate.status() == Payment.Status.REFUNDED) {
+      reopen(duplicate);
     }
-    List<ReceiptPart> others =
-        receipt.partsIn(dismissed.currency()).stream()
-            .filter(part -> !part.id().equals(dismissed.id()))
-            .toList();
-    long restMinor = Receipt.sum(others, ReceiptPart::amountMinor);
-    long recordedMinor =
-        Receipt.sum(others, part -> row(part.id()).isUnconfirmed() ? part.amountMinor() : 0);
-    return stored.rows.stream()
-        .filter(row -> row.door().isFromProvider())
-        .findFirst()
-        .filter(report -> stored.rows.getFirst().isUnconfirmed())
-        .filter(report -> report.currency().equals(dismissed.currency()))
-        .filter(
-            report ->
-                report.id().equals(dismissed.id())
-                    ? recordedMinor != report.amountMinor()
-                    : restMinor < report.amountMinor())
-        .map(
-            report ->
-                PaymentProblem.conflict(
-                    "The provider has reported %s under this reference, and the books would then have another amount."
-                        .formatted(AmountFormat.of(report.amountMinor(), report.currency()))));
+    // If the kept row has come from another receipt, later reports still name the duplicate's
+    // reference. The duplicate then points to the kept row, so that they find the money.
+    boolean needsPointer = absorbedIds.contains(kept.id()) && !kept.isSplit();
+    dismissFor(duplicate, needsPointer ? kept : null, decision);
+    long excessMinor = duplicate.amountMinor() - keptMinor;
+    if (excessMinor > 0) {
+      addShare(duplicate, kept.relatedOrderId(), excessMinor, Payment.REMAINDER);
+    }
+    kept.correctAmount(keptMinor);
+    if (kept.lacksProviderReport() && !duplicate.isUnconfirmed()) {
+      kept.setConfirmation(PaymentConfirmation.MERGED);
+      rows().stream()
+          .filter(share -> !kept.holdsMoney() && share.isUnconfirmed())
+          .forEach(share -> payment(share.id()).setConfirmation(PaymentConfirmation.MERGED));
+    }
+  }
+
+  /** Adds a provider's further report under a reference of this receipt, as unapplied. */
+  public Payment addFurtherReport(PaymentFact report, Arrival arrival) {
+    Payment row = Payment.furtherReport(id(), report, arrival.door());
+    return insert(row, payments.soleTenant(report.provider()), arrival.rawEvent());
+  }
+
+  /** Adds an unapplied share of one of this receipt's payments. The order's id may be null. */
+  public Payment addShare(Payment original, String orderId, long amountMinor, String reason) {
+    Payment share =
+        requireLocked(original).newShare(stored.rows.get(0), orderId, amountMinor, reason);
+    return insert(share, original.tenant(), null);
+  }
+
+  private Payment insert(Payment row, String tenant, String event) {
+    long earlierRows =
+        stored.rows.stream()
+            .filter(other -> other.hasGeneratedRef() && other.provider().equals(row.provider()))
+            .filter(other -> other.reportedRef().equals(row.reportedRef()))
+            .count();
+    return add(payments.insertFurther(row, earlierRows, tenant, event));
+  }
+
+  /** Adds a copy of a payment with the reference {@code provider:reference}, on this order. */
+  private Payment addRenamedCopy(Payment original, String orderId, Instant now) {
+    PaymentFact renamed = original.factFor(orderId).withNamedReference();
+    payments.tryInsertApplied(renamed, Door.OPERATOR, now);
+    Payment copy = payments.lock(payments.find(renamed).orElseThrow().id());
+    copy.setConfirmation(
+        original.isUnconfirmed() ? PaymentConfirmation.OPEN : PaymentConfirmation.CONFIRMED);
+    copy.setReceiptId(id());
+    return add(copy);
+  }
+
+  private Payment add(Payment row) {
+    stored.rows.add(row);
+    lockedRows.add(row);
+    return row;
+  }
+
+  /** Takes over all rows of another receipt. From then on they change only through this one. */
+  public void absorb(LockedReceipt other) {
+    lockedRows.addAll(other.lockedRows);
+    if (other.id().equals(id())) {
+      // It is this receipt. It was loaded twice if release 1.1.0 has left one of its rows unlinked.
+      return;
+    }
+    stored.rows.addAll(other.stored.rows);
+    stored.reversals.putAll(other.stored.reversals);
+    stored.requests.putAll(other.stored.requests);
+    stored.pendingRefunds.addAll(other.stored.pendingRefunds);
+    other.stored.rows.forEach(row -> absorbedIds.add(row.id()));
+    linkRows();
+    lastBooked = current();
   }
 
   /** Stores the receipt's id in those of its further rows that lack it. */
@@ -216,104 +264,6 @@ public final class LockedReceipt {
     }
   }
 
-  /** Adds a refund or dispute, and returns its id; empty if another transaction was first. */
-  public Optional<String> tryAddReversal(PaymentReversalFact report, Instant now) {
-    Optional<String> reversalId = reversals.tryAdd(report, null, id(), now);
-    String withdrawnPrefix =
-        PaymentReversal.prefixOf(report.reference(), PaymentReversalFact.WITHDRAWN);
-    stored.reversals.values().stream()
-        .filter(old -> old.reference().startsWith(withdrawnPrefix))
-        .forEach(
-            old ->
-                reversalId.map(reversals::get).ifPresent(PaymentReversal::rememberWithdrawnRefund));
-    reversalId.ifPresent(added -> stored.put(Reversal.reported(added, report, id(), now)));
-    return reversalId;
-  }
-
-  /** Runs {@link PaymentReversal#withdraw}, and returns its result. */
-  public PaymentReversalFact withdrawReversal(Reversal record, String reasonCode) {
-    PaymentReversal entity = reversals.get(record.id());
-    PaymentReversalFact failure = entity.withdraw(reasonCode);
-    stored.put(stored.reversals.get(record.id()).updatedBy(entity.toFact()));
-    forgetPending(record);
-    return failure;
-  }
-
-  /** Puts a refund whose payment was unknown on one of this receipt's rows. */
-  public void linkReversal(String reversalId, String paymentId) {
-    database.execute(
-        "UPDATE money_back SET payment_id = ?, linked_as = NULL WHERE id = ?",
-        paymentId,
-        reversalId);
-    reloadReversals();
-  }
-
-  /**
-   * Makes a refund that has no shares one whose payment is unknown. It loses the payment's
-   * reference too.
-   */
-  public void unlinkReversal(Reversal reversal) {
-    database.execute(
-        "UPDATE money_back SET payment_id = NULL, provider_ref = back_ref, order_id = NULL, unassigned_minor = NULL, refund_id = NULL WHERE id = ?",
-        reversal.id());
-    stored.reversals.remove(reversal.id());
-  }
-
-  /** Applies a later report of a reversal; returns whether its state or amount has changed. */
-  public boolean updateReversal(PaymentReversal reversal, PaymentReversalFact report) {
-    boolean hasChanged = reversal.update(report);
-    stored.put(stored.reversals.get(reversal.id()).updatedBy(reversal.toFact()));
-    return hasChanged;
-  }
-
-  /** Deletes a refund or dispute that has no shares. */
-  public void deleteReversal(Reversal reversal) {
-    database.execute("DELETE FROM money_back WHERE id = ?", reversal.id());
-    stored.reversals.remove(reversal.id());
-    forgetPending(reversal);
-  }
-
-  private void forgetPending(Reversal reversal) {
-    if (reversal.isRefund()) {
-      reversals.deletePending(reversal.provider(), reversal.reference());
-      stored.pendingRefunds.removeIf(
-          pending ->
-              pending.provider().equals(reversal.provider())
-                  && pending.report().refundRef().equals(reversal.reference()));
-    }
-  }
-
-  /** Reads the reversals again, after a refund that only released a hold may have been deleted. */
-  public void reloadReversals() {
-    payments.flush();
-    stored.reversals.clear();
-    new ReceiptReader(database, stored.rows).reversals().forEach(stored::put);
-  }
-
-  /** Records that the provider has begun a refund of this row; false if that was known. */
-  public boolean addPendingRefund(PaymentReversalFact report, String paymentId) {
-    PaymentFact money = report.payment();
-    RefundStatus status = report.change().refundStatus();
-    ReportedRefund refund =
-        new ReportedRefund(report.reference(), report.refundId(), money.amountMinor(), status);
-    return reversals.addPending(report, paymentId)
-        && stored.pendingRefunds.add(
-            new Receipt.PendingRefund(refund, money.provider(), paymentId));
-  }
-
-  /** Remembers a new or changed refund request, unless it is another receipt's. */
-  public void noteRequest(RequestedRefund request) {
-    if (contains(request.partId())) {
-      stored.requests.put(request.id(), request);
-    }
-  }
-
-  /** Gives the reversals the shares that they have in a plan. Booking the receipt stores them. */
-  public void takeSharesFrom(Receipt plan) {
-    stored.reversals.replaceAll(
-        (id, own) -> own.withShares(plan.reversal(id).orElse(own).shares()));
-  }
-
   /**
    * Stores the shares that the refunds and disputes have in this version of the receipt.
    *
@@ -322,7 +272,7 @@ public final class LockedReceipt {
   public List<Reversal> saveShares(Receipt assigned) {
     payments.flush();
     List<Reversal> changed = assigned.unbookedReversals();
-    changed.forEach(reversal -> stored.put(new ReversalShares(database).save(assigned, reversal)));
+    changed.forEach(reversal -> reversals.saveShares(assigned, reversal));
     lastBooked = current();
     return changed;
   }
@@ -347,11 +297,11 @@ public final class LockedReceipt {
                 isRecorded
                     ? "An operator has recorded its refund."
                     : "The provider has told of it.");
-        payment(part.id()).end(ResolutionAction.REFUND, decision, StoredInstant.now());
+        end(payment(part.id()), ResolutionAction.REFUND, decision);
       } else if (row.status() == Payment.Status.REFUNDED
           && part.use() == ReceiptPart.Use.UNALLOCATED
           && !receipt.isReturned(part)) {
-        payment(part.id()).reopen();
+        reopen(payment(part.id()));
         reopened.add(row);
       }
     }

@@ -45,6 +45,8 @@ import org.justonce.text.Sha256;
  * <p>A row that is not applied has a reason, and may have an {@code intendedOrderId}, whose tenant
  * owns it. A dismissed row was split into further rows, was replaced by the row {@code settledAs},
  * or was never received. {@code resolvedBy} notes who has changed the status after the insert.
+ *
+ * <p>Other packages can only read a payment. They change it through its {@link LockedReceipt}.
  */
 @Entity
 @Table(name = "payment")
@@ -197,7 +199,7 @@ public class Payment {
   }
 
   /** Creates a provider's further report under a reference that the receipt has, as unapplied. */
-  public static Payment furtherReport(String receiptId, PaymentFact report, Door channel) {
+  static Payment furtherReport(String receiptId, PaymentFact report, Door channel) {
     String reason = PaymentProblem.PAYMENT_REFERENCE_USED.code();
     Payment row = new Payment(report, reason, channel, StoredInstant.now());
     row.receiptId = receiptId;
@@ -209,7 +211,7 @@ public class Payment {
    * Creates an unapplied share. It has this payment's timestamp, so that the daily totals do not
    * change.
    */
-  public Payment newShare(Payment firstRow, String forOrderId, long shareMinor, String reasonCode) {
+  Payment newShare(Payment firstRow, String forOrderId, long shareMinor, String reasonCode) {
     PaymentFact fact = new PaymentFact(firstRow.provider(), null, forOrderId, shareMinor, currency);
     Payment share = new Payment(fact, reasonCode, Door.OPERATOR, recordedAt);
     share.receiptId = firstRow.id();
@@ -360,12 +362,12 @@ public class Payment {
     return confirmation;
   }
 
-  public void setConfirmation(PaymentConfirmation state) {
+  void setConfirmation(PaymentConfirmation state) {
     confirmation = state;
   }
 
   /** Replaces an unconfirmed amount. The caller changes the order's balance. */
-  public void correctAmount(long correctedMinor) {
+  void correctAmount(long correctedMinor) {
     amountMinor = correctedMinor;
   }
 
@@ -418,7 +420,7 @@ public class Payment {
   }
 
   /** Why the payment's status does not allow this action; empty if it does. */
-  public Optional<Refusal> refusalTo(ResolutionAction action) {
+  public Optional<Refusal> rejectionOf(ResolutionAction action) {
     // If an unconfirmed amount is too low, a partial refund of the real payment makes it REFUNDED.
     boolean dismissesUnconfirmed = action == ResolutionAction.DISMISS && isUnconfirmed();
     if (status != Status.UNAPPLIED && !(dismissesUnconfirmed && status == Status.REFUNDED)) {
@@ -468,9 +470,9 @@ public class Payment {
   /**
    * Makes it the payment of the order, which is the caller's to settle.
    *
-   * @throws IllegalStateException when {@link #refusalTo} would refuse, or it is not readable
+   * @throws IllegalStateException if {@link #rejectionOf} does not allow it, or it is not readable
    */
-  public void applyTo(String paidOrderId, Decision decision, Instant now) {
+  void applyTo(String paidOrderId, Decision decision, Instant now) {
     if (!isReadable()) {
       throw new IllegalStateException("unreadable");
     }
@@ -484,13 +486,13 @@ public class Payment {
    * Notes why the order that it names does not take it. Money in another tenant's provider account
    * no longer names the order, because the order's operators could then refund it.
    */
-  public void reject(ProblemType problem) {
+  void reject(ProblemType problem) {
     reason = problem.code();
     intendedOrderId = problem == PaymentProblem.PROVIDER_NOT_ALLOWED ? null : intendedOrderId;
   }
 
   /** Takes the payment from its order, which becomes its intended one, and changes no balance. */
-  public void unapply(String reasonCode) {
+  void unapply(String reasonCode) {
     savedNamedOrderId = Objects.requireNonNullElse(namedOrderId(), "");
     intendedOrderId = orderId;
     orderId = null;
@@ -501,9 +503,9 @@ public class Payment {
   /**
    * Dismisses the payment because another row holds its money. That row may be left unnamed (null).
    *
-   * @throws IllegalStateException when {@link #refusalTo} would refuse
+   * @throws IllegalStateException if {@link #rejectionOf} does not allow it
    */
-  public void dismissFor(Payment settled, Decision decision, Instant now) {
+  void dismissFor(Payment settled, Decision decision, Instant now) {
     resolve(ResolutionAction.APPLY, Status.DISMISSED, decision, now);
     settledAs = settled;
   }
@@ -511,9 +513,9 @@ public class Payment {
   /**
    * Ends it without an order: refunded, dismissed or split.
    *
-   * @throws IllegalStateException when {@link #refusalTo} would refuse
+   * @throws IllegalStateException if {@link #rejectionOf} does not allow it
    */
-  public void end(ResolutionAction action, Decision decision, Instant now) {
+  void end(ResolutionAction action, Decision decision, Instant now) {
     Status end =
         switch (action) {
           case REFUND -> Status.REFUNDED;
@@ -525,26 +527,26 @@ public class Payment {
   }
 
   /**
-   * Makes it unapplied again, since the money that was sent back has not arrived.
+   * Makes it unapplied again, if it was refunded.
    *
-   * @throws IllegalStateException when it was not sent back
+   * @throws IllegalStateException if it is applied or dismissed
    */
-  public void reopen() {
-    if (status != Status.REFUNDED) {
+  void reopen() {
+    if (status != Status.REFUNDED && status != Status.UNAPPLIED) {
       throw new IllegalStateException("it is " + status);
     }
     clearResolution();
   }
 
   /** Makes a record unapplied with a new amount. No other row may hold its money. */
-  public void recordAgain(long newMinor) {
+  void recordAgain(long newMinor) {
     clearResolution();
     amountMinor = newMinor;
     splitId = isSplit() ? null : splitId;
     settledAs = null;
   }
 
-  public void clearResolution() {
+  private void clearResolution() {
     status = Status.UNAPPLIED;
     resolvedAt = null;
     resolvedBy = null;
@@ -552,9 +554,9 @@ public class Payment {
   }
 
   private void resolve(ResolutionAction action, Status end, Decision decision, Instant now) {
-    Optional<Refusal> refusal = refusalTo(action);
-    if (refusal.isPresent()) {
-      throw new IllegalStateException(refusal.get().toString());
+    Optional<Refusal> rejection = rejectionOf(action);
+    if (rejection.isPresent()) {
+      throw new IllegalStateException(rejection.get().toString());
     }
     status = end;
     resolvedAt = now;
@@ -612,7 +614,7 @@ public class Payment {
     return reason;
   }
 
-  public Door door() {
+  public Door channel() {
     return door;
   }
 
@@ -629,7 +631,7 @@ public class Payment {
     return dueAgainUntil;
   }
 
-  public void setDueAgainUntil(Instant lastReversedAt) {
+  void setDueAgainUntil(Instant lastReversedAt) {
     dueAgainUntil = lastReversedAt;
   }
 
@@ -658,7 +660,7 @@ public class Payment {
     return receiptId;
   }
 
-  public void setReceiptId(String firstRowId) {
+  void setReceiptId(String firstRowId) {
     receiptId = firstRowId;
   }
 }

@@ -19,6 +19,7 @@ import org.justonce.dialect.SqlChange;
 import org.justonce.node.json.Nfc;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Door;
+import org.justonce.payment.PaymentConfirmation;
 import org.justonce.payment.PaymentFact;
 import org.justonce.payment.PaymentProblem;
 import org.justonce.payment.ProviderTenants;
@@ -59,7 +60,7 @@ public record PaymentStore(
   }
 
   /** Locks a payment until the transaction ends, and waits for any transaction that holds it. */
-  public Payment lock(String paymentId) {
+  Payment lock(String paymentId) {
     return entityManager.find(Payment.class, paymentId, LockModeType.PESSIMISTIC_WRITE);
   }
 
@@ -79,7 +80,7 @@ public record PaymentStore(
   }
 
   /** Whether a payment of any provider with this reference is applied to the order. */
-  public boolean hasReference(String orderId, String providerRef) {
+  boolean hasReference(String orderId, String providerRef) {
     String condition = "p.orderId = ?1 AND p.providerRef IN ?2";
     return !query(condition, orderId, Nfc.storedForms(providerRef)).getResultList().isEmpty();
   }
@@ -178,7 +179,7 @@ public record PaymentStore(
    *
    * @param earlierRows how many further rows are known to have this provider and reference
    */
-  public Payment insertFurther(Payment row, long earlierRows, String tenant, String event) {
+  Payment insertFurther(Payment row, long earlierRows, String tenant, String event) {
     int number = 2 + (int) earlierRows;
     while (!tryInsert(row.numbered(number), tenant, event)) {
       number++;
@@ -199,6 +200,15 @@ public record PaymentStore(
 
   public String soleTenant(String provider) {
     return providerTenants.soleTenant(provider).orElse(null);
+  }
+
+  /**
+   * Notes that a payment which a shop has reported is so far only a hold. This is the one change
+   * that needs no {@link LockedReceipt}. It moves no money, and the caller has locked the order
+   * that the payment pays, which a command locks before the receipt.
+   */
+  public void markHeld(Payment appliedPayment) {
+    appliedPayment.setConfirmation(PaymentConfirmation.HELD);
   }
 
   /** Replaces the stored copy of the provider's event, to erase personal data from it. */

@@ -1,8 +1,7 @@
 package org.justonce.payment.receipt;
 
-import org.justonce.payment.Door;
-import org.justonce.payment.ResolutionAction;
 import static org.justonce.text.SharedJson.JSON;
+
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonValue;
@@ -13,6 +12,8 @@ import java.util.List;
 import org.justonce.node.json.NullableText;
 import org.justonce.node.paging.ListCursor;
 import org.justonce.node.paging.Sort;
+import org.justonce.payment.Door;
+import org.justonce.payment.ResolutionAction;
 
 /**
  * A payment as the admin API and the console show it. Reference, amount and currency are null if
@@ -94,7 +95,7 @@ public record PaymentView(
         payment.namedOrderId(),
         payment.orderId(),
         payment.formerOrderId(),
-        payment.door(),
+        payment.channel(),
         payment.recordedAt(),
         payment.resolution().map(action -> resolutionOf(payment, action)).orElse(null),
         payment.splitFrom(),

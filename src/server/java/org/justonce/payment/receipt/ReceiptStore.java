@@ -102,7 +102,7 @@ public record ReceiptStore(
           id ->
               database.lock(
                   new SqlQuery<>("SELECT id FROM money_back WHERE id = ?", row -> true), id));
-      receipt.reloadReversals();
+      receipt.reversals().reload();
     }
     return receipt;
   }
@@ -176,7 +176,7 @@ public record ReceiptStore(
             .filter(
                 row ->
                     row.hasGeneratedRef()
-                        && row.door() != Door.OPERATOR
+                        && row.channel() != Door.OPERATOR
                         && row.reportedRef().equals(report.providerRef()))
             .anyMatch(row -> payments.find(row.id()).orElseThrow().isRepeatedBy(report));
   }

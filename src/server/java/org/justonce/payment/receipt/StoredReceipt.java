@@ -10,8 +10,8 @@ import org.justonce.payment.PaymentConfirmation;
 import org.justonce.payment.receipt.Receipt.PendingRefund;
 
 /**
- * The rows of one receipt as the database has them. {@link LockedReceipt} keeps them up to date
- * while it changes them.
+ * The rows of one receipt as the database has them. {@link LockedReceipt} and {@link
+ * LockedReversals} keep them up to date while they change them.
  */
 final class StoredReceipt {
 
@@ -37,6 +37,10 @@ final class StoredReceipt {
     reader.reversals().forEach(this::put);
     reader.requests().forEach(request -> requests.put(request.id(), request));
     pendingRefunds = new ArrayList<>(reader.pendingRefunds());
+  }
+
+  String id() {
+    return rows.getFirst().id();
   }
 
   void put(Reversal reversal) {

@@ -1,5 +1,7 @@
 /**
- * Loads and changes receipts, and calculates what is left of them. These words are used throughout:
+ * Stores payments, loads and changes their receipts, and calculates what is left of them. A stored
+ * payment changes through its {@link org.justonce.payment.receipt.LockedReceipt}. These words are
+ * used throughout:
  *
  * <ul>
  *   <li>A receipt is all the money under one provider reference, in one or more payment rows. Its

@@ -190,11 +190,13 @@ public record PaymentReversalService(
     PaymentReversalFact fact = report.fact();
     Receipt current = receipt.current();
     Optional<ReceiptPart> part = report.partToRefundFrom(current);
-    return receipt.addPendingRefund(
-        part.filter(any -> current.provider().equals(fact.payment().provider()))
-            .map(own -> fact.withPayment(current.provider(), own.bookedRef()))
-            .orElse(fact),
-        part.map(ReceiptPart::id).orElse(namedPaymentId));
+    return receipt
+        .reversals()
+        .addPendingRefund(
+            part.filter(any -> current.provider().equals(fact.payment().provider()))
+                .map(own -> fact.withPayment(current.provider(), own.bookedRef()))
+                .orElse(fact),
+            part.map(ReceiptPart::id).orElse(namedPaymentId));
   }
 
   private PaymentReversalResult book(
@@ -228,8 +230,8 @@ public record PaymentReversalService(
     Optional<PaymentReversal> booked = report.booked();
     Optional<String> changedId =
         booked.isEmpty()
-            ? receipt.tryAddReversal(fact, now)
-            : booked.filter(old -> receipt.updateReversal(old, fact)).map(PaymentReversal::id);
+            ? receipt.reversals().tryAdd(fact, now)
+            : booked.filter(old -> receipt.reversals().update(old, fact)).map(PaymentReversal::id);
     if (changedId.isPresent()) {
       report.request().ifPresent(refund -> refund.applyResult(fact, now));
     }
@@ -320,7 +322,7 @@ public record PaymentReversalService(
     Receipt receipt = named.current();
     String orderId = report.request().map(Refund::orderId).orElse(null);
     if (report.fact().change() == Change.REFUNDED) {
-      named.addPendingRefund(report.fact(), namedPaymentId);
+      named.reversals().addPendingRefund(report.fact(), namedPaymentId);
     } else if (receipt.unallocatedMinor() > 0 || receipt.allocationOf(orderId).isPresent()) {
       // The named payment waits, or pays the refund's order, so the two may be the same money.
       failRefundOfUnconfirmed(report, arrival);

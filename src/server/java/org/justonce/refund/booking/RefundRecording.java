@@ -201,7 +201,8 @@ record RefundRecording(
         refund.toFact(Change.REFUNDED, null).withPayment(sender(), refund.providerRef());
     String reversalId =
         locked
-            .tryAddReversal(fact, now)
+            .reversals()
+            .tryAdd(fact, now)
             .orElseThrow(
                 () ->
                     new ProblemException(
@@ -221,7 +222,7 @@ record RefundRecording(
                 .splitOff(report, refund.amountMinor())
             : report;
     if (isLarger || isOfUnknownPayment) {
-      locked.linkReversal(own.id(), partId());
+      locked.reversals().link(own.id(), partId());
     }
     refund.recordRefundRef(own.reference());
     refund.recordAs(
@@ -265,7 +266,9 @@ record RefundRecording(
   private void withdraw(Reversal earlier, String reason) {
     Report failure =
         new Report(
-            earlier.id(), locked.withdrawReversal(earlier, reason), Arrival.byOperator(decision));
+            earlier.id(),
+            locked.reversals().withdraw(earlier, reason),
+            Arrival.byOperator(decision));
     services.bookkeeper().book(locked, locked.current(), failure);
   }
 

@@ -75,7 +75,7 @@ public record RefundResults(
   /** Books the refund's result on its receipt, as the provider's report of it would. */
   void bookResult(Refund refund, LockedReceipt receipt, PaymentReversalFact result) {
     Instant now = StoredInstant.now();
-    String reversalId = receipt.tryAddReversal(result, now).orElse(null);
+    String reversalId = receipt.reversals().tryAdd(result, now).orElse(null);
     if (reversalId == null) {
       // A concurrent webhook has just booked this refund, on the receipt of another payment.
       assignReportsAndBook(refund, receipt);

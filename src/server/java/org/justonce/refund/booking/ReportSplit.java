@@ -41,7 +41,7 @@ record ReportSplit(RecordedRefunds services, LockedReceipt receipt, Arrival arri
   private void lower(PaymentReversal report, PaymentReversalFact rest) {
     Optional<Reversal> before = receipt.current().reversal(report.id());
     if (before.isPresent()) {
-      receipt.updateReversal(report, rest);
+      receipt.reversals().update(report, rest);
       Receipt assigned = ReversalAssignment.assignReported(receipt.current(), report.id(), before);
       services.bookkeeper().book(receipt, assigned, new Report(report.id(), rest, arrival));
       return;

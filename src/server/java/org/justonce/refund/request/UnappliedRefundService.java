@@ -92,7 +92,7 @@ public record UnappliedRefundService(
       return Plan.repeated(() -> new RefundResult.Repeated(lastRefund.get()));
     }
     Optional<Refusal> rejection =
-        payment.refusalTo(ResolutionAction.REFUND).or(receipt::refusalWhileUnassigned);
+        payment.rejectionOf(ResolutionAction.REFUND).or(receipt::refusalWhileUnassigned);
     if (rejection.isPresent()) {
       return RefundResult.rejected(rejection.get());
     }

@@ -127,7 +127,7 @@ public final class TestedOrders {
     ReceiptBookkeeper bookkeeper =
         new ReceiptBookkeeper(
             store, receipts, reversalStore, history, holdStore, holds, Transactions.noOpEvent());
-    Allocations allocations = new Allocations(store, payments, bookkeeper, history, holds, tenants);
+    Allocations allocations = new Allocations(store, bookkeeper, history, holds, tenants);
     UnconfirmedPayments unconfirmed =
         new UnconfirmedPayments(payments, receipts, locks, allocations, bookkeeper);
     UnappliedPayments unapplied =
