@@ -2,7 +2,7 @@ package org.justonce.messaging;
 
 import java.time.Instant;
 import java.util.Optional;
-import org.justonce.messaging.inbox.MessageIdentity;
+import org.justonce.messaging.incoming.MessageIdentity;
 
 /**
  * A message in the dead letter queue, as an operator sees it.

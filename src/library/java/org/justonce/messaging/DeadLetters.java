@@ -14,8 +14,9 @@ import java.util.OptionalInt;
 import java.util.Set;
 import org.justonce.log.Log;
 import org.justonce.messaging.deadletter.DeadLetterQueue;
-import org.justonce.messaging.inbox.MessageFailures;
-import org.justonce.messaging.inbox.MessageIdentity;
+import org.justonce.messaging.inbox.InboxStore;
+import org.justonce.messaging.incoming.MessageIdentity;
+import org.justonce.messaging.retry.MessageFailures;
 import org.justonce.platform.ProblemException;
 import org.justonce.problem.CommonProblem;
 
@@ -47,7 +48,7 @@ public class DeadLetters {
 
   @Inject private DeadLetterQueue queue;
   @Inject private MessageFailures failures;
-  @Inject private Inbox inbox;
+  @Inject private InboxStore inbox;
 
   /**
    * A page of dead letters, those that died first, first. Whoever walks through the pages sees also
@@ -242,7 +243,7 @@ public class DeadLetters {
 
   private boolean isKnown(String consumer, DeadLetterId id) {
     return MessageIdentity.isUsable(id.name())
-        && (failures.isNoted(consumer, id.name()) || inbox.hasTaken(consumer, id.name()));
+        && (failures.isNoted(consumer, id.name()) || inbox.containsId(consumer, id.name()));
   }
 
   private static boolean isOver(long begin, Duration longest) {

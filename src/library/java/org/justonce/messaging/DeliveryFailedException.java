@@ -19,7 +19,7 @@ public class DeliveryFailedException extends RuntimeException {
    * @param delivery as far as the broker knows, from 1
    * @param reason the kind of the failure, no text of a sender
    */
-  public DeliveryFailedException(
+  DeliveryFailedException(
       String consumer, String messageId, int delivery, String reason, Exception failure) {
     super(
         Log.line(

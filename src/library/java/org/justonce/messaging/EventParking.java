@@ -36,7 +36,7 @@ public class EventParking {
   }
 
   /** On the given entity manager; wakes nobody. */
-  public EventParking(EntityManager entityManager) {
+  EventParking(EntityManager entityManager) {
     this.events = new OutboxEvents(entityManager);
     this.database = new Database(entityManager);
   }

@@ -2,42 +2,37 @@ package org.justonce.messaging;
 
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
+import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
+import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.Transactional;
-import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
-import org.justonce.container.StandaloneMode;
-import org.justonce.dialect.SqlChange;
-import org.justonce.dialect.StoreFailure;
 import org.justonce.log.CallContext;
 import org.justonce.log.Log;
-import org.justonce.log.TraceContext;
-import org.justonce.messaging.inbox.CommittingTransaction;
-import org.justonce.messaging.inbox.ConsumerActivity;
-import org.justonce.messaging.inbox.ConsumerBulkhead;
-import org.justonce.messaging.inbox.DeliveryFailureReporter;
-import org.justonce.messaging.inbox.FailureCause;
-import org.justonce.messaging.inbox.MessageFailures;
-import org.justonce.messaging.inbox.MessageIdentity;
-import org.justonce.messaging.inbox.MessageOrigin;
-import org.justonce.messaging.inbox.MessageText;
-import org.justonce.messaging.inbox.MessageValidator;
-import org.justonce.messaging.inbox.ReceivedEvent;
-import org.justonce.messaging.inbox.StoreOutage;
-import org.justonce.messaging.inbox.UnusableMessageException;
+import org.justonce.messaging.inbox.CommitGuard;
+import org.justonce.messaging.inbox.InboxStore;
+import org.justonce.messaging.inbox.InboxTransaction;
+import org.justonce.messaging.incoming.ConsumerActivity;
+import org.justonce.messaging.incoming.ConsumerBulkhead;
+import org.justonce.messaging.incoming.ExpectedMessages;
+import org.justonce.messaging.incoming.MessageIdentity;
+import org.justonce.messaging.incoming.MessageText;
+import org.justonce.messaging.incoming.MessageValidator;
+import org.justonce.messaging.incoming.ReceivedEvent;
+import org.justonce.messaging.incoming.ReceivedMessage;
+import org.justonce.messaging.incoming.UnreadableMessageHint;
+import org.justonce.messaging.retry.Attempts;
+import org.justonce.messaging.retry.DeliveryFailureReporter;
+import org.justonce.messaging.retry.MessageFailures;
+import org.justonce.messaging.retry.StoreOutage;
 import org.justonce.metrics.Outcomes;
 import org.justonce.sql.Database;
-import org.justonce.sql.PostponedChanges;
 
 /**
  * All that a listener has to do so that a message takes effect once, in one call: the idempotent
@@ -59,55 +54,51 @@ public class IdempotentReceiver {
   /** The string property with the sender's message id; {@code JMSMessageID} counts without it. */
   public static final String MESSAGE_ID = "messageId";
 
-  /** The property of a reply that Justonce sends again, because its request was repeated. */
-  public static final String REPEATED = "justonceRepeated";
-
-  private static final String DELIVERY_COUNT = "JMSXDeliveryCount";
-
   /** Where Artemis' resource adapter writes each exception of a listener, with its stack. */
   private static final String LOG_OF_THE_ADAPTER =
       "org.apache.activemq.artemis.ra.ActiveMQRALogger";
 
-  /** How often one delivery runs an effect that loses its connection or times out on a lock. */
-  private static final int TRIES_OF_AN_EFFECT = 3;
-
-  @Inject private Inbox inbox;
-  @Inject private ConsumerBulkhead bulkhead;
-  @Inject private ConsumerActivity activity;
+  @Inject private InboxStore inbox;
+  @Inject private InboxTransaction transaction;
   @Inject private MessageFailures failures;
   @Inject private StoreOutage outage;
+  @Inject private ConsumerBulkhead bulkhead;
+  @Inject private ConsumerActivity activity;
+  @Inject private ExpectedMessages expected;
+  @Inject private UnreadableMessageHint hint;
   @Inject private Database database;
   @Inject private Outcomes outcomes;
-  @Inject private PostponedChanges postponed;
-  @Inject private CommittingTransaction transaction;
-  @Inject private Instance<StandaloneMode> standalone;
+  @Resource private TransactionSynchronizationRegistry registry;
 
   /** For the container. */
   public IdempotentReceiver() {}
 
-  /** With what {@link #take} needs. */
+  /** For tests without a container, which begin and end the transaction themselves. */
   IdempotentReceiver(
-      Inbox inbox, ConsumerBulkhead bulkhead, StoreOutage outage, Database database) {
+      InboxStore inbox,
+      InboxTransaction transaction,
+      MessageFailures failures,
+      StoreOutage outage,
+      ConsumerBulkhead bulkhead,
+      Outcomes outcomes,
+      TransactionSynchronizationRegistry registry) {
     this.inbox = inbox;
-    this.bulkhead = bulkhead;
+    this.transaction = transaction;
+    this.failures = failures;
     this.outage = outage;
-    this.database = database;
-  }
-
-  @PostConstruct
-  void begin() {
-    Log.leaveOut(LOG_OF_THE_ADAPTER, DeliveryFailedException.class);
-  }
-
-  @PreDestroy
-  void end() {
-    Log.leaveNothingOut(LOG_OF_THE_ADAPTER);
+    this.bulkhead = bulkhead;
+    this.activity = new ConsumerActivity();
+    this.expected = new ExpectedMessages();
+    this.hint = new UnreadableMessageHint();
+    this.database = new Database();
+    this.outcomes = outcomes;
+    this.registry = registry;
   }
 
   /** As {@link #receive(String, Message, Consumer, Consumer)}; nothing is done for a duplicate. */
   @Transactional(Transactional.TxType.NOT_SUPPORTED)
   public void receive(String consumer, Message message, Consumer<Delivery> effect) {
-    receive(consumer, message, effect, duplicate -> {});
+    receive(consumer, message, effect, _ -> {});
   }
 
   /**
@@ -132,56 +123,12 @@ public class IdempotentReceiver {
   @Transactional(Transactional.TxType.NOT_SUPPORTED)
   public void receive(
       String consumer, Message message, Consumer<Delivery> effect, Consumer<Delivery> onDuplicate) {
-    receiving(
+    deliver(
         consumer,
         message,
-        failureKey -> {
-          Delivery delivery = readOrNameTheOtherForm(consumer, message);
-          CallContext.current().message(delivery.messageId());
-          List<String> earlierIds = MessageOrigin.earlierInboxIds(message);
-          take(
-              () ->
-                  earlierIds.stream()
-                      .map(id -> new Delivery(consumer, id, delivery.body()))
-                      .filter(inbox::hasTaken)
-                      .findFirst()
-                      .orElse(delivery),
-              mayRepeatWithAnotherBody(message),
-              known -> apply(known, effect),
-              known -> {
-                onDuplicate.accept(known);
-                failures.forget(delivery);
-              });
-        });
-  }
-
-  /**
-   * An event has another timestamp after a restore of its sender's database, and a reply has no
-   * metadata after their erasure. Justonce itself compares all bodies: it receives neither, and
-   * gives a duplicate the stored reply.
-   */
-  private boolean mayRepeatWithAnotherBody(Message message) throws JMSException {
-    return (message.propertyExists(REPEATED) || ReceivedEvent.id(message).isPresent())
-        && !standalone.isResolvable();
-  }
-
-  /** Justonce's own senders get the reason as a reply, and have no use for a Java method's name. */
-  private Delivery readOrNameTheOtherForm(String consumer, Message message) throws JMSException {
-    try {
-      return read(consumer, message);
-    } catch (UnusableMessageException e) {
-      if (standalone.isResolvable() || isOversized(message)) {
-        throw e;
-      }
-      throw new UnusableMessageException(
-          e.getMessage()
-              + " For such messages, call receive(consumer, message, id, fingerprint, effect).");
-    }
-  }
-
-  /** Reads a string from a message. */
-  public interface Reader {
-    String read(Message message) throws JMSException;
+        () -> ReceivedMessage.readText(consumer, message, expected, hint),
+        effect,
+        onDuplicate);
   }
 
   /**
@@ -193,157 +140,108 @@ public class IdempotentReceiver {
   @Transactional(Transactional.TxType.NOT_SUPPORTED)
   public void receive(
       String consumer, Message message, Reader id, Reader fingerprint, Consumer<Delivery> effect) {
-    receiving(
+    deliver(
         consumer,
         message,
-        failureKey -> {
-          MessageText.requireWhole(message);
-          Delivery delivery =
-              new Delivery(
-                  consumer,
-                  MessageValidator.requireValidId(id.read(message)),
-                  Objects.requireNonNull(fingerprint.read(message), "The fingerprint is null."));
-          CallContext.current().message(delivery.messageId());
-          MessageIdentity own = identity(message);
-          // All messages without id and timestamp would share one failure row.
-          failureKey.set(
-              own.name().equals(MessageIdentity.NAMELESS + 0) ? MessageIdentity.of(delivery) : own);
-          List<SqlChange> forgetting =
-              List.of(MessageFailures.forgetting(consumer, failureKey.get()));
-          Consumer<Delivery> forget = any -> database.executeTogether(forgetting);
-          take(() -> delivery, effect.andThen(forget), forget);
-        });
+        () -> ReceivedMessage.read(consumer, message, id, fingerprint),
+        effect,
+        _ -> {});
   }
 
-  private interface Reception {
-    /** Sets {@code failureKey} if the message itself does not identify its failure row. */
-    void run(AtomicReference<MessageIdentity> failureKey) throws JMSException;
-  }
-
-  private void receiving(String consumer, Message message, Reception reception) {
-    CallContext.ofMessage(
-            MessageValidator.optionalProperty(message, TraceContext.PARENT),
-            MessageValidator.optionalProperty(message, TraceContext.STATE))
-        .run(() -> activity.during(consumer, () -> reporting(consumer, message, reception)));
-  }
-
-  private void reporting(String consumer, Message message, Reception reception) {
-    int deliveryCount = 1;
-    AtomicReference<MessageIdentity> failureKey = new AtomicReference<>();
-    try {
-      deliveryCount = message.getIntProperty(DELIVERY_COUNT);
-      reception.run(failureKey);
-    } catch (Throwable e) {
-      Exception failure = e instanceof Exception exception ? exception : new ExecutionException(e);
-      MessageIdentity identity = failureKey.get() == null ? identity(message) : failureKey.get();
-      DeliveryFailedException reported =
-          new DeliveryFailureReporter(failures, outcomes)
-              .report(consumer, message, identity, deliveryCount, failure);
-      if (!standalone.isResolvable()) {
-        ReceivedEvent.backOff(message, deliveryCount);
-      }
-      throw reported;
-    }
-  }
-
-  /** Runs the effect, and deletes the message's failure rows in one of the effect's round trips. */
-  private void apply(Delivery delivery, Consumer<Delivery> effect) {
-    if (postponed.expect()) {
-      postponed.postpone(
-          List.of(MessageFailures.forgetting(delivery.consumer(), MessageIdentity.of(delivery))));
-      effect.accept(delivery);
-      transaction.requireActive();
-      postponed.run();
-    } else {
-      effect.accept(delivery);
-      transaction.requireActive();
-      failures.forget(delivery);
-    }
-  }
-
-  void take(Supplier<Delivery> known, Consumer<Delivery> effect, Consumer<Delivery> onDuplicate) {
-    take(known, false, effect, onDuplicate);
-  }
-
-  /**
-   * A database that is down is no fault of the message: it is tried again when the database is
-   * back, until it can write again or has granted a missing privilege, and when it has ended the
-   * work at a time limit. A message whose own effect breaks the connection, or waits for a lock in
-   * vain, again and again may be to blame itself.
-   *
-   * @param known the delivery as the inbox knows it, which may be under an earlier id
-   * @param byIdAlone whether a known id is a duplicate with any body
-   */
-  private void take(
-      Supplier<Delivery> known,
-      boolean byIdAlone,
+  /** One delivery, from reading the message to its commit or its redelivery. */
+  private void deliver(
+      String consumer,
+      Message message,
+      Callable<ReceivedMessage> reader,
       Consumer<Delivery> effect,
       Consumer<Delivery> onDuplicate) {
-    AtomicInteger begun = new AtomicInteger();
-    StoreOutage.Wait wait = null;
-    try {
+    CallContext outerContext = ReceivedMessage.contextOf(message).enter();
+    activity.begin(consumer);
+    int deliveryCount = 1;
+    ReceivedMessage received = null;
+    try (Attempts attempts = new Attempts(outage, database)) {
+      deliveryCount = message.getIntProperty("JMSXDeliveryCount");
+      received = reader.call();
+      CallContext.current().message(received.delivery().messageId());
       while (true) {
-        int before = begun.get();
-        try {
-          bulkhead.run(
-              () -> {
-                Delivery delivery = known.get();
-                Runnable first = counted(begun, () -> effect.accept(delivery));
-                Runnable duplicate = counted(begun, () -> onDuplicate.accept(delivery));
-                if (byIdAlone) {
-                  inbox.onceById(delivery, first, duplicate);
-                } else {
-                  inbox.once(delivery, first, duplicate);
-                }
-              });
-          break;
+        try (var _ = bulkhead.acquire()) {
+          attempt(received, effect, onDuplicate, attempts);
+          attempts.succeeded();
+          return; // The listener returns too, which acknowledges the message.
         } catch (RuntimeException e) {
-          FailureCause cause = FailureCause.of(e);
-          boolean waits =
-              begun.get() == before
-                  ? isTheStoresFault(e)
-                  : database.isNoFaultOfTheWork(e)
-                      || cause.isMissingPrivilege()
-                      || database.classify(e) != StoreFailure.OTHER
-                          && begun.get() < TRIES_OF_AN_EFFECT;
-          wait = wait == null ? outage.begin() : wait;
-          if (!waits || !wait.awaitAnswer(cause)) {
+          // An outage of the database must not use up the message's redeliveries.
+          if (!attempts.awaitRetry(e)) {
             throw e;
           }
         }
       }
-    } finally {
-      if (wait != null) {
-        wait.end();
+    } catch (Throwable e) {
+      MessageIdentity identity =
+          received == null ? ReceivedMessage.identityOf(message) : received.identity();
+      DeliveryFailedException failed = reportFailure(consumer, message, identity, deliveryCount, e);
+      if (expected.includeEventsAndReplies()) {
+        ReceivedEvent.backOff(message, deliveryCount);
       }
+      throw failed; // The listener lets it pass, so the broker redelivers the message.
+    } finally {
+      activity.end(consumer);
+      CallContext.leave(outerContext);
     }
-    outage.delivered();
   }
 
-  /**
-   * Before the effect has begun only the inbox was asked, and its row holds nothing that a database
-   * could refuse. A lock is a rival delivery's, or one on the whole table, as while an index is
-   * built.
-   */
-  private boolean isTheStoresFault(RuntimeException failure) {
-    return !(failure instanceof MessageIdReusedException) && !database.refusesValues(failure);
+  /** One attempt: the inbox entry and the effect commit together, or this throws. */
+  private void attempt(
+      ReceivedMessage received,
+      Consumer<Delivery> effect,
+      Consumer<Delivery> onDuplicate,
+      Attempts attempts) {
+    Delivery delivery = received.asKnownTo(inbox::contains);
+    CommitGuard guard = new CommitGuard(registry);
+    transaction.runAndCommit(
+        guard,
+        () -> {
+          boolean isNew = inbox.claim(delivery, received.comparesBodies());
+          attempts.effectBegins();
+          if (isNew) {
+            guard.beforeEffect();
+            Runnable forgetFailures =
+                failures.prepareToForget(delivery.consumer(), received.identity());
+            effect.accept(delivery);
+            guard.requireActive();
+            forgetFailures.run();
+            guard.afterEffect();
+            inbox.requireEntry(delivery);
+          } else {
+            onDuplicate.accept(delivery);
+            failures.forgetInThisTransaction(delivery.consumer(), received.identity());
+          }
+        });
+    guard.requireCommitted();
   }
 
-  private static Runnable counted(AtomicInteger begun, Runnable work) {
-    return () -> {
-      begun.incrementAndGet();
-      work.run();
-    };
+  /** Stores, counts and logs the failure, and returns the exception for the listener. */
+  private DeliveryFailedException reportFailure(
+      String consumer,
+      Message message,
+      MessageIdentity identity,
+      int deliveryCount,
+      Throwable thrown) {
+    Exception failure = thrown instanceof Exception e ? e : new ExecutionException(thrown);
+    DeliveryFailedException failed =
+        new DeliveryFailedException(
+            consumer,
+            identity.name(),
+            deliveryCount,
+            DeliveryFailureReporter.kind(failure),
+            failure);
+    new DeliveryFailureReporter(failures, outcomes)
+        .report(consumer, message, identity, deliveryCount, failed);
+    return failed;
   }
 
-  /**
-   * What a message says to its consumer.
-   *
-   * @throws JMSException or a {@link RuntimeException} when it has no usable id or no text
-   */
-  public static Delivery read(String consumer, Message message) throws JMSException {
-    return new Delivery(
-        consumer, MessageValidator.messageId(message), MessageValidator.text(message));
+  /** Reads a string from a message. */
+  public interface Reader {
+    String read(Message message) throws JMSException;
   }
 
   /** Why a message cannot be received at all; empty if it has a usable id and a text. */
@@ -359,15 +257,16 @@ public class IdempotentReceiver {
 
   /** Whether the resource adapter has dropped the message's body because of its size. */
   public static boolean isOversized(Message message) {
-    return MessageValidator.optionalProperty(message, MessageText.EXCEEDED_PROPERTY) != null;
+    return MessageText.isOversized(message);
   }
 
-  /** Identifies a message for its failure row. All unreadable messages share one identity. */
-  public static MessageIdentity identity(Message message) {
-    try {
-      return MessageIdentity.of(message);
-    } catch (JMSException | RuntimeException e) {
-      return new MessageIdentity("no-id", "");
-    }
+  @PostConstruct
+  void begin() {
+    Log.leaveOut(LOG_OF_THE_ADAPTER, DeliveryFailedException.class);
+  }
+
+  @PreDestroy
+  void end() {
+    Log.leaveNothingOut(LOG_OF_THE_ADAPTER);
   }
 }

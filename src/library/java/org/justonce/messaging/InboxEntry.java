@@ -38,26 +38,19 @@ public class InboxEntry {
   protected InboxEntry() {}
 
   /** Creates the entry with which a delivery claims its message id. */
-  InboxEntry(Delivery delivery) {
+  public InboxEntry(Delivery delivery) {
     consumer = delivery.consumer();
     messageId = delivery.messageId();
     bodyHash = Sha256.hex(delivery.body());
   }
 
   /** Whether the stored entry of the same id, which has this hash, is of the same message. */
-  boolean isDuplicateOf(String storedBodyHash) {
+  public boolean isDuplicateOf(String storedBodyHash) {
     return bodyHash.equals(storedBodyHash);
   }
 
-  String consumer() {
-    return consumer;
-  }
-
-  String messageId() {
-    return messageId;
-  }
-
-  String bodyHash() {
+  /** SHA-256 of the body, as 64 hexadecimal digits. */
+  public String bodyHash() {
     return bodyHash;
   }
 

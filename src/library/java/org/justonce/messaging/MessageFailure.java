@@ -9,7 +9,7 @@ import jakarta.persistence.Table;
 import java.io.Serializable;
 import java.time.Instant;
 import java.util.Objects;
-import org.justonce.messaging.inbox.MessageIdentity;
+import org.justonce.messaging.incoming.MessageIdentity;
 import org.justonce.platform.InstantConverter;
 
 /** The last failure of a message that has not taken effect. */

@@ -3,19 +3,17 @@ package org.justonce.messaging;
 import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObject;
 import jakarta.persistence.EntityManager;
 import jakarta.transaction.Transactional;
 import java.sql.Timestamp;
 import java.time.Instant;
-import org.justonce.container.Guest;
 import org.justonce.dialect.SqlChange;
 import org.justonce.log.CallContext;
 import org.justonce.messaging.outbox.EventOwner;
+import org.justonce.messaging.outbox.OutboxTable;
 import org.justonce.messaging.outbox.RelayWakeUp;
-import org.justonce.messaging.outbox.WaitingEvent;
 import org.justonce.sql.Identifiers;
 import org.justonce.sql.LayersUnit;
 
@@ -27,9 +25,7 @@ public class Outbox {
 
   @Inject private RelayWakeUp relay;
   @Inject private EventOwner owner;
-
-  /** Justonce itself has its schema alone, so the statements of its orders reserve nothing. */
-  private boolean isGuest;
+  @Inject private OutboxTable table;
 
   /** For the container. */
   public Outbox() {}
@@ -38,11 +34,7 @@ public class Outbox {
     this.entityManager = entityManager;
     this.relay = relay;
     this.owner = owner;
-  }
-
-  @Inject
-  void runAs(Instance<Guest> guest) {
-    isGuest = guest.isResolvable();
+    this.table = new OutboxTable();
   }
 
   private static final String INSERT =
@@ -123,7 +115,7 @@ public class Outbox {
         event.payload(),
         event.traceContext(),
         Timestamp.from(event.createdAt()),
-        isGuest ? owner.reservation() : null);
+        table.mayBeShared() ? owner.reservation() : null);
   }
 
   /** A new event, which is not appended yet. Parameters as of {@link #append}. */

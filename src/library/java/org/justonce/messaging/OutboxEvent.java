@@ -51,7 +51,7 @@ public class OutboxEvent {
   /** For JPA. */
   protected OutboxEvent() {}
 
-  public OutboxEvent(
+  OutboxEvent(
       String id,
       String stream,
       int sequence,

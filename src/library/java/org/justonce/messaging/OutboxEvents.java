@@ -38,7 +38,7 @@ public class OutboxEvents {
   OutboxEvents() {}
 
   /** On the given entity manager. */
-  public OutboxEvents(EntityManager entityManager) {
+  OutboxEvents(EntityManager entityManager) {
     this.entityManager = entityManager;
     this.database = new Database(entityManager);
   }

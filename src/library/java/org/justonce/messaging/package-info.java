@@ -1,7 +1,19 @@
 /**
- * The message layer. In: the receiver and the inbox, which make a delivery take effect once, and
- * the failures of deliveries and the dead letters. Out: the outbox of events, and the relay that
- * sends them. For operators: what was taken, what has failed, and which events wait, are kept back
- * or go on. Knows no business; uses {@code platform} only.
+ * The message layer's API, and the entities behind it. It knows no business.
+ *
+ * <p>Start with {@link org.justonce.messaging.IdempotentReceiver}. It shows the whole way of a JMS
+ * message: the inbox entry, the effect, the commit, and the retry. {@link
+ * org.justonce.messaging.Inbox} commits an entry with its effect for callers without JMS, and
+ * {@link org.justonce.messaging.Outbox} stores the events to be sent. The other types are for
+ * operators: they list messages, dead letters and events, and send them again.
+ *
+ * <ul>
+ *   <li>{@code incoming} reads a JMS message.
+ *   <li>{@code inbox} tells a new message from a duplicate.
+ *   <li>{@code retry} waits during an outage, and reports a failed delivery.
+ *   <li>{@code deadletter} reads the messages that the broker has given up.
+ *   <li>{@code outbox} relays the events to the broker, through {@code jms}.
+ *   <li>{@code maintenance} counts and purges the rows.
+ * </ul>
  */
 package org.justonce.messaging;

@@ -20,9 +20,9 @@ import javax.naming.InitialContext;
 import javax.naming.NamingException;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.log.Log;
-import org.justonce.messaging.inbox.QueueReader;
 import org.justonce.metrics.Figures;
 import org.justonce.node.job.JobSchedule;
+import org.justonce.reply.QueueReader;
 import org.justonce.sql.Database;
 
 /** Follows the active broker of a primary/backup pair, and detects a split brain (both active). */

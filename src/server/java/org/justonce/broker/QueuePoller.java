@@ -22,10 +22,10 @@ import javax.naming.NamingException;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.messaging.ConsumedQueue;
 import org.justonce.messaging.DeliveryFailedException;
-import org.justonce.messaging.inbox.QueueReader;
 import org.justonce.messaging.jms.BrokerSession;
 import org.justonce.node.Configured;
 import org.justonce.node.job.JobSchedule;
+import org.justonce.reply.QueueReader;
 import org.justonce.setting.Setting;
 
 /**

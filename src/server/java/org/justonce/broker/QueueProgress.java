@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import org.justonce.log.Log;
 import org.justonce.messaging.ConsumedQueue;
-import org.justonce.messaging.inbox.ConsumerActivity;
+import org.justonce.messaging.incoming.ConsumerActivity;
 
 /**
  * Detects a stalled queue: messages wait and none is consumed, although consumers are open. It

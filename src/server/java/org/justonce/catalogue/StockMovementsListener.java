@@ -8,9 +8,9 @@ import jakarta.inject.Inject;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 import org.justonce.messaging.ConsumedQueue;
-import org.justonce.messaging.inbox.QueueReader;
 import org.justonce.messaging.jms.Destinations;
 import org.justonce.reply.CommandResult;
+import org.justonce.reply.QueueReader;
 import org.justonce.reply.ReplyingInbox;
 
 /**

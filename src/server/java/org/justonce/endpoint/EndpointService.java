@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.justonce.business.TenantScope;
-import org.justonce.messaging.outbox.WaitingEvent;
+import org.justonce.messaging.WaitingEvent;
 import org.justonce.platform.FieldError;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.justonce.business.TenantScope;
-import org.justonce.messaging.outbox.WaitingEvent;
+import org.justonce.messaging.WaitingEvent;
 import org.justonce.sql.Database;
 import org.justonce.sql.ListQuery;
 

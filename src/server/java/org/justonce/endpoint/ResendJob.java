@@ -8,9 +8,9 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.justonce.messaging.WaitingEvent;
 import org.justonce.messaging.jms.Destinations;
 import org.justonce.messaging.jms.TransactedSender;
-import org.justonce.messaging.outbox.WaitingEvent;
 import org.justonce.node.job.JobSchedule;
 
 /** The job that sends past events again on request, a page at a time. It runs on every node. */

@@ -2,7 +2,7 @@ package org.justonce.endpoint;
 
 import org.justonce.container.NodeSingleton;
 import org.justonce.dialect.SqlChange;
-import org.justonce.messaging.outbox.WaitingEvent;
+import org.justonce.messaging.WaitingEvent;
 import org.justonce.order.event.WebhookEventQueue;
 import org.justonce.sql.Database;
 

@@ -15,7 +15,7 @@ import org.justonce.container.NodeSingleton;
 import org.justonce.dialect.SqlChange;
 import org.justonce.log.CallContext;
 import org.justonce.messaging.Outbox;
-import org.justonce.messaging.outbox.WaitingEvent;
+import org.justonce.messaging.WaitingEvent;
 import org.justonce.order.event.EventIds;
 import org.justonce.order.event.WebhookEventQueue;
 import org.justonce.order.id.OrderIds;

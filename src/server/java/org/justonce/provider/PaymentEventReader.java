@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.justonce.business.BusinessTime;
-import org.justonce.messaging.inbox.UnusableMessageException;
+import org.justonce.messaging.UnusableMessageException;
 import org.justonce.node.json.Nfc;
 import org.justonce.node.json.RequestDocument;
 import org.justonce.node.json.TimestampField;

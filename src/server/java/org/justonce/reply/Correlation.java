@@ -10,7 +10,7 @@ import java.util.HexFormat;
 import java.util.Objects;
 import java.util.Optional;
 import org.justonce.messaging.IdempotentReceiver;
-import org.justonce.messaging.inbox.MessageOrigin;
+import org.justonce.messaging.incoming.MessageOrigin;
 import org.justonce.node.json.NullableText;
 import org.justonce.node.json.StoredJson;
 

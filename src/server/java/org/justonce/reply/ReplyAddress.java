@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.justonce.log.TraceContext;
 import org.justonce.messaging.IdempotentReceiver;
-import org.justonce.messaging.inbox.MessageOrigin;
-import org.justonce.messaging.inbox.UnusableMessageException;
+import org.justonce.messaging.UnusableMessageException;
+import org.justonce.messaging.incoming.MessageOrigin;
 import org.justonce.messaging.jms.OutgoingMessage;
 import org.justonce.node.json.StoredJson;
 
@@ -91,7 +91,7 @@ record ReplyAddress(String destination, boolean isTopic, Correlation correlation
         IdempotentReceiver.MESSAGE_ID,
         Objects.requireNonNullElse(correlation.messageId(), fallbackId));
     if (isRepeated) {
-      properties.put(IdempotentReceiver.REPEATED, true);
+      properties.put(MessageOrigin.REPEATED_PROPERTY, true);
     }
     trace.passTo(properties::put);
     String text = ReplyQueueName.dropsProperties(destination) ? withStatus(body, status) : body;

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.justonce.messaging.inbox.UnusableMessageException;
+import org.justonce.messaging.UnusableMessageException;
 
 /**
  * Parses and validates the name in {@code JMSReplyTo} as JMS providers would read it. A sender must

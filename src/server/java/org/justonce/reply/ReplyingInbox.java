@@ -13,7 +13,6 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.justonce.log.Log;
@@ -22,8 +21,7 @@ import org.justonce.messaging.DeliveryFailedException;
 import org.justonce.messaging.IdempotentReceiver;
 import org.justonce.messaging.MessageIdReusedException;
 import org.justonce.messaging.MessagingProblem;
-import org.justonce.messaging.inbox.QueueReader;
-import org.justonce.messaging.inbox.UnusableMessageException;
+import org.justonce.messaging.UnusableMessageException;
 import org.justonce.messaging.jms.Destinations;
 import org.justonce.node.Configured;
 import org.justonce.node.json.RequestDocument;
@@ -34,9 +32,8 @@ import org.justonce.setting.Setting;
 import org.justonce.text.StrictJson;
 
 /**
- * Deduplicates JMS messages through the {@link org.justonce.messaging.Inbox}, and stores a reply
- * with each effect, so that a duplicate gets the first reply. {@link IdempotentReceiver} reads the
- * JMS message for the inbox, and waits while the database is down.
+ * Adds replies to the {@link IdempotentReceiver}, which has the inbox entry, the commit and the
+ * retry. A reply is stored in the transaction of its effect, so a duplicate gets the first reply.
  *
  * <p>The reply goes to {@code JMSReplyTo}. Without that header, a rejection fails the message, so
  * that it becomes a dead letter and operators see the reason.
@@ -96,21 +93,24 @@ public class ReplyingInbox {
         .isPresent()) {
       return;
     }
-    receive(
-        consumer,
-        message,
-        delivery -> executeAndStoreReply(delivery, address(message), parser, effect),
-        delivery -> {
-          Optional<Reply> stored = replies.lock(delivery);
-          // A sender that may not make the request must not read its stored result either.
-          if (stored.filter(Reply::isSuccess).isPresent() && isForbidden(delivery, parser)) {
-            throw new Rejection(
-                Problem.of(
-                    CommonProblem.FORBIDDEN,
-                    "The message repeats a request that its sender may not make."));
-          }
-          return address(message).flatMap(to -> resend(delivery, stored, to));
-        });
+    AtomicReference<Optional<Reply>> owedReply = new AtomicReference<>(Optional.empty());
+    try {
+      receiver.receive(
+          consumer,
+          message,
+          first -> {
+            requireValidCorrelation(message);
+            executeAndStoreReply(first, address(message), parser, effect);
+          },
+          duplicate -> {
+            requireValidCorrelation(message);
+            owedReply.set(repeatCommandReply(duplicate, message, parser));
+          });
+    } catch (DeliveryFailedException e) {
+      rejection(message, e.failure()).ifPresent(problem -> sendRejection(message, problem));
+      throw e;
+    }
+    owedReply.get().ifPresent(reply -> directReplies.send(reply.message()));
   }
 
   /**
@@ -128,56 +128,55 @@ public class ReplyingInbox {
       Function<Delivery, JsonObject> effect,
       Function<Delivery, JsonObject> onDuplicate) {
     Optional<ReplyAddress> replyTo = usableAddress(message);
-    receive(
-        consumer,
-        message,
-        delivery -> {
-          if (delivery.body().length() > MAX_CHARACTERS) {
-            throw new Rejection(tooLongProblem());
-          }
-          JsonObject body = effect.apply(delivery);
-          if (replyTo.isPresent()) {
-            replies.add(delivery, replyTo, OK, body.toString());
-          }
-        },
-        delivery -> {
-          JsonObject body = onDuplicate.apply(delivery);
-          if (replyTo.isEmpty()) {
-            return Optional.empty();
-          }
-          Optional<Reply> stored = replies.lock(delivery);
-          if (stored.isEmpty()) {
-            replies.add(delivery, replyTo, OK, body.toString());
-            return Optional.empty();
-          }
-          return resend(delivery, stored, replyTo.get());
-        });
-  }
-
-  /** {@code onDuplicate} returns any reply still owed to an earlier requester, to be sent now. */
-  private void receive(
-      String consumer,
-      Message message,
-      Consumer<Delivery> effect,
-      Function<Delivery, Optional<Reply>> onDuplicate) {
     AtomicReference<Optional<Reply>> owedReply = new AtomicReference<>(Optional.empty());
     try {
       receiver.receive(
           consumer,
           message,
-          delivery -> {
+          first -> {
             requireValidCorrelation(message);
-            effect.accept(delivery);
+            if (first.body().length() > MAX_CHARACTERS) {
+              throw new Rejection(tooLongProblem());
+            }
+            JsonObject body = effect.apply(first);
+            if (replyTo.isPresent()) {
+              replies.add(first, replyTo, OK, body.toString());
+            }
           },
-          delivery -> {
+          duplicate -> {
             requireValidCorrelation(message);
-            owedReply.set(onDuplicate.apply(delivery));
+            JsonObject body = onDuplicate.apply(duplicate);
+            owedReply.set(replyTo.flatMap(to -> repeatEventReply(duplicate, to, body)));
           });
     } catch (DeliveryFailedException e) {
       rejection(message, e.failure()).ifPresent(problem -> sendRejection(message, problem));
       throw e;
     }
     owedReply.get().ifPresent(reply -> directReplies.send(reply.message()));
+  }
+
+  /** Schedules the stored reply again. Returns what {@link #resend} returns. */
+  private Optional<Reply> repeatCommandReply(
+      Delivery duplicate, Message message, Function<RequestDocument, ?> parser) {
+    Optional<Reply> stored = replies.lock(duplicate);
+    // A sender that may not make the request must not read its stored result either.
+    if (stored.filter(Reply::isSuccess).isPresent() && isForbidden(duplicate, parser)) {
+      throw new Rejection(
+          Problem.of(
+              CommonProblem.FORBIDDEN,
+              "The message repeats a request that its sender may not make."));
+    }
+    return address(message).flatMap(to -> resend(duplicate, stored, to));
+  }
+
+  /** The same for an event, whose reply is {@code body} if the first delivery stored none. */
+  private Optional<Reply> repeatEventReply(Delivery duplicate, ReplyAddress to, JsonObject body) {
+    Optional<Reply> stored = replies.lock(duplicate);
+    if (stored.isEmpty()) {
+      replies.add(duplicate, Optional.of(to), OK, body.toString());
+      return Optional.empty();
+    }
+    return resend(duplicate, stored, to);
   }
 
   private static void requireValidCorrelation(Message message) {
@@ -187,6 +186,7 @@ public class ReplyingInbox {
     }
   }
 
+  /** Returns the reply if an earlier requester is still owed it, to be sent after the commit. */
   private Optional<Reply> resend(Delivery delivery, Optional<Reply> stored, ReplyAddress to) {
     replies.scheduleResend(delivery, to);
     return stored.filter(reply -> reply.isPendingForOtherRequester(to));

@@ -45,7 +45,7 @@ import org.justonce.fixture.Ports;
 import org.justonce.fixture.Proxies;
 import org.justonce.it.rig.TcpProxy;
 import org.justonce.messaging.ConsumedQueue;
-import org.justonce.messaging.inbox.ConsumerActivity;
+import org.justonce.messaging.incoming.ConsumerActivity;
 
 /** Tests JMS consumers on two in-process brokers, of which the first dies, hangs or stalls. */
 @Tag("proof") // This test belongs to the nightly suite.
@@ -195,14 +195,20 @@ class WatchedQueueIT {
         BrokerQueries queries = new BrokerQueries(activate());
         assertThat(faultAfter(queries, () -> {})).as("no stall during a redelivery delay").isNull();
 
-        activity.during(
-            QUEUE, () -> assertThat(faultAfter(queries, () -> {})).contains("do not finish"));
+        activity.begin(QUEUE);
+        assertThat(faultAfter(queries, () -> {})).contains("do not finish");
+        activity.end(QUEUE);
 
         broker.locateQueue(QUEUE).pause();
         jms.createProducer().send(jms.createQueue(QUEUE), "it waits");
         jms.commit();
         assertThat(faultAfter(queries, () -> {})).contains("A message waits");
-        assertThat(faultAfter(queries, () -> activity.during(QUEUE, () -> {})))
+        Runnable delivery =
+            () -> {
+              activity.begin(QUEUE);
+              activity.end(QUEUE);
+            };
+        assertThat(faultAfter(queries, delivery))
             .as("no stall while other messages are consumed")
             .isNull();
         broker.locateQueue(QUEUE).resume();

@@ -15,7 +15,7 @@ import org.justonce.business.TenantScope;
 import org.justonce.messaging.Delivery;
 import org.justonce.messaging.Inbox;
 import org.justonce.messaging.MessageIdReusedException;
-import org.justonce.messaging.inbox.MessageFailures;
+import org.justonce.messaging.retry.MessageFailures;
 import org.justonce.order.OrderService;
 import org.justonce.order.PaymentResult;
 import org.justonce.order.PlaceResult;

@@ -1,5 +1,6 @@
 /**
- * What a delivery passes on its way to the inbox: reading its id and body, its transaction, and the
- * report of a failure.
+ * Where a duplicate message is dropped: {@link org.justonce.messaging.inbox.InboxStore} inserts an
+ * entry for each message id, and the insert of a duplicate loses. Entry and effect commit together
+ * in an {@link org.justonce.messaging.inbox.InboxTransaction}. Nothing here uses JMS.
  */
 package org.justonce.messaging.inbox;

@@ -4,6 +4,7 @@ import jakarta.persistence.EntityManager;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.justonce.messaging.WaitingEvent;
 import org.justonce.sql.Database;
 
 /**
@@ -34,7 +35,7 @@ final class OutboxBacklog {
 
   private static final String SELECT_EVENTS =
       """
-      SELECT NEW org.justonce.messaging.outbox.WaitingEvent(
+      SELECT NEW org.justonce.messaging.WaitingEvent(
         e.id, e.stream, e.sequence, e.type, e.payload, e.traceContext, e.createdAt), e.claimedBy
       """;
 

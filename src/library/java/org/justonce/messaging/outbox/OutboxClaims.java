@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.justonce.messaging.WaitingEvent;
 import org.justonce.sql.Database;
 import org.justonce.sql.LayersUnit;
 import org.justonce.sql.StoredInstant;

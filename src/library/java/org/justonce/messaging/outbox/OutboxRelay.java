@@ -9,14 +9,12 @@ import jakarta.ejb.Startup;
 import jakarta.ejb.TransactionManagement;
 import jakarta.ejb.TransactionManagementType;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.background.PeriodicWork;
-import org.justonce.container.Guest;
 import org.justonce.log.Log;
 import org.justonce.messaging.jms.Destinations;
 import org.justonce.messaging.jms.TransactedSender;
@@ -44,7 +42,7 @@ public class OutboxRelay {
   private static final Log LOG = Log.of(OutboxRelay.class);
   private static final Duration STRANDED_AFTER = Duration.ofMinutes(1);
 
-  @Inject private Instance<Guest> guest;
+  @Inject private OutboxTable table;
   @Inject private PeriodicWork work;
 
   @Inject private RelayWakeUp wakeUp;
@@ -86,7 +84,7 @@ public class OutboxRelay {
         () -> pace.behind().toMillis() / 1000.0);
 
     work.every(interval, "Event relay", this::relay, wakeUp.wakeUp());
-    if (guest.isResolvable()) {
+    if (table.mayBeShared()) {
       work.every(STRANDED_AFTER, "Search for stranded events", this::reportStranded);
     }
   }

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.justonce.messaging.WaitingEvent;
 import org.justonce.sql.Database;
 
 /**

@@ -6,6 +6,7 @@ import java.util.List;
 import org.justonce.dialect.StoreFailure;
 import org.justonce.log.CallContext;
 import org.justonce.log.Log;
+import org.justonce.messaging.WaitingEvent;
 import org.justonce.messaging.jms.TransactedSender;
 import org.justonce.sql.Database;
 import org.justonce.throttle.Pace;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import jakarta.persistence.PersistenceException;
+import jakarta.transaction.Status;
+import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.sql.BatchUpdateException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -17,14 +19,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.justonce.fixture.LoggedLines;
-import org.justonce.messaging.inbox.ConsumerBulkhead;
-import org.justonce.messaging.inbox.StoreOutage;
-import org.justonce.sql.Database;
-import org.justonce.sql.StoreProbe;
+import org.justonce.fixture.Proxies;
+import org.justonce.messaging.inbox.InboxStore;
+import org.justonce.messaging.inbox.InboxTransaction;
+import org.justonce.messaging.retry.StoreOutage;
 
 /** Tests message delivery while the database is reachable but rejects statements. */
 class IdempotentReceiverTest {
-  private static final Delivery DELIVERY = new Delivery("payments", "1", "{}");
   private final RuntimeException inboxPermissionError = permissionError("inbox");
 
   @AutoClose private final LoggedLines log = new LoggedLines(StoreOutage.class);
@@ -36,30 +37,21 @@ class IdempotentReceiverTest {
   private int handledCount;
 
   private IdempotentReceiver receiver(Optional<Duration> maxOutageWait) {
-    return new IdempotentReceiver(
-        new Inbox() {
+    InboxStore inbox =
+        new FakeInboxStore() {
           @Override
-          public void once(Delivery delivery, Runnable effect, Runnable onDuplicate) {
+          public boolean claim(Delivery delivery, boolean comparesBodies) {
             Optional.ofNullable(attemptHooks.poll()).ifPresent(Runnable::run);
-            effect.run();
+            return true;
           }
-        },
-        new ConsumerBulkhead() {
-          @Override
-          public void run(Runnable work) {
-            work.run();
-          }
-        },
-        new StoreOutage(
-            new StoreProbe() {
-              @Override
-              public boolean isReachable() {
-                return true;
-              }
-            },
-            maxOutageWait,
-            System::nanoTime),
-        new Database());
+        };
+    // Each attempt has a new transaction, whatever became of the one before.
+    TransactionSynchronizationRegistry alwaysActive =
+        Proxies.of(
+            TransactionSynchronizationRegistry.class,
+            (proxy, method, arguments) ->
+                method.getName().equals("getTransactionStatus") ? Status.STATUS_ACTIVE : null);
+    return new TestedReceiver(inbox, new InboxTransaction(), maxOutageWait, alwaysActive);
   }
 
   private static RuntimeException permissionError(String table) {
@@ -78,15 +70,19 @@ class IdempotentReceiverTest {
 
   private void deliver(RuntimeException... handlerFailures) {
     Queue<RuntimeException> remainingFailures = new ArrayDeque<>(List.of(handlerFailures));
-    receiver.take(
-        () -> DELIVERY,
-        delivery -> {
-          if (!remainingFailures.isEmpty()) {
-            throw remainingFailures.remove();
-          }
-          handledCount++;
-        },
-        duplicate -> {});
+    try {
+      receiver.receive(
+          "payments",
+          TestedReceiver.message(),
+          delivery -> {
+            if (!remainingFailures.isEmpty()) {
+              throw remainingFailures.remove();
+            }
+            handledCount++;
+          });
+    } catch (DeliveryFailedException e) {
+      throw (RuntimeException) e.failure();
+    }
   }
 
   @Test
@@ -149,6 +145,18 @@ class IdempotentReceiverTest {
     deliver(new PersistenceException(new SQLException("denied", sqlState, code)));
 
     assertThat(handledCount).isEqualTo(1);
+  }
+
+  @Test
+  @Tag("landing")
+  void anEffectThatLosesItsConnectionRunsThreeTimesWhateverFailedBeforeIt() {
+    RuntimeException lost = new PersistenceException(new SQLException("lost", "08006"));
+    RuntimeException third = new PersistenceException(new SQLException("lost", "08006"));
+    attemptHooks.add(() -> {});
+    queueInboxFailures(lost);
+
+    assertThatThrownBy(() -> deliver(lost, lost, third)).isSameAs(third);
+    assertThat(handledCount).isZero();
   }
 
   @ParameterizedTest

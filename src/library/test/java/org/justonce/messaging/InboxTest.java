@@ -21,11 +21,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.justonce.dialect.PurgeRule;
 import org.justonce.dialect.PurgedBatch;
+import org.justonce.fixture.FakeTransactionRegistry;
 import org.justonce.fixture.OnEachDatabase;
 import org.justonce.fixture.Product;
 import org.justonce.fixture.Rivals;
 import org.justonce.fixture.TestDatabase;
-import org.justonce.messaging.inbox.UnusableMessageException;
+import org.justonce.messaging.inbox.InboxStore;
+import org.justonce.messaging.inbox.InboxTransaction;
 import org.justonce.messaging.maintenance.MessagePurge;
 import org.justonce.sql.Database;
 import org.justonce.sql.Purge;
@@ -93,7 +95,7 @@ class InboxTest {
             () ->
                 database.commit(
                     em ->
-                        new Inbox(em)
+                        inbox(em)
                             .once(
                                 delivery,
                                 () -> {
@@ -114,7 +116,7 @@ class InboxTest {
             () ->
                 database.run(
                     em ->
-                        new Inbox(em)
+                        inbox(em)
                             .once(
                                 delivery,
                                 () -> {
@@ -131,7 +133,7 @@ class InboxTest {
 
   @Test
   void aDeliveryWhoseTransactionIsRolledBackIsDeliveredAgain() {
-    database.rollBack(em -> new Inbox(em).once(delivery, () -> effect(em)));
+    database.rollBack(em -> inbox(em).once(delivery, () -> effect(em)));
     assertThat(rows()).isZero();
     assertThat(receive(delivery)).contains("effect");
   }
@@ -176,7 +178,7 @@ class InboxTest {
     Future<Optional<String>> second =
         database.commit(
             em -> {
-              new Inbox(em).once(delivery, () -> effect(em));
+              inbox(em).once(delivery, () -> effect(em));
               return receiveMeanwhile();
             });
     assertThat(Rivals.result(second)).isEmpty();
@@ -188,7 +190,7 @@ class InboxTest {
     Future<Optional<String>> second =
         database.rollBack(
             em -> {
-              new Inbox(em).once(delivery, () -> "first");
+              inbox(em).once(delivery, () -> "first");
               return receiveMeanwhile();
             });
     assertThat(Rivals.result(second)).contains("effect");
@@ -265,7 +267,7 @@ class InboxTest {
   private Optional<String> receiveAs(String effect) {
     return database.commit(
         em ->
-            new Inbox(em)
+            inbox(em)
                 .once(
                     delivery,
                     () -> {
@@ -297,11 +299,15 @@ class InboxTest {
   }
 
   private Optional<String> receive(Delivery received) {
-    return database.commit(em -> new Inbox(em).once(received, () -> effect(em)));
+    return database.commit(em -> inbox(em).once(received, () -> effect(em)));
   }
 
   private Optional<String> runOnly(Delivery received) {
-    return database.commit(em -> new Inbox(em).once(received, () -> "run"));
+    return database.commit(em -> inbox(em).once(received, () -> "run"));
+  }
+
+  private static Inbox inbox(EntityManager em) {
+    return new Inbox(new InboxStore(em), new InboxTransaction(), new FakeTransactionRegistry());
   }
 
   private String effect(EntityManager em) {

@@ -22,7 +22,6 @@ import org.justonce.messaging.StoredEvent.State;
 import org.justonce.messaging.outbox.OutboxClaims;
 import org.justonce.messaging.outbox.OutboxClaims.Claimed;
 import org.justonce.messaging.outbox.OutboxRows;
-import org.justonce.messaging.outbox.WaitingEvent;
 import org.justonce.sql.Identifiers;
 
 /** What operators and relays are promised of one another, on any database. */

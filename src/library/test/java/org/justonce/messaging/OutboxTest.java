@@ -18,7 +18,6 @@ import org.justonce.dialect.SqlQuery;
 import org.justonce.fixture.OnEachDatabase;
 import org.justonce.fixture.TestDatabase;
 import org.justonce.fixture.Transactions;
-import org.justonce.messaging.outbox.WaitingEvent;
 
 /**
  * Tests that an event's text is stored and sent unchanged, or else rejected when it is appended.

@@ -10,7 +10,6 @@ import java.util.function.Function;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 import org.justonce.messaging.jms.OutgoingMessage;
 import org.justonce.messaging.jms.TransactedSender;
-import org.justonce.messaging.outbox.WaitingEvent;
 
 /** Makes events as the outbox does, and sends messages as the relays do. */
 public final class TestedSender {

@@ -2,7 +2,7 @@ package org.justonce.order.event;
 
 import java.util.List;
 import org.justonce.dialect.SqlChange;
-import org.justonce.messaging.outbox.WaitingEvent;
+import org.justonce.messaging.WaitingEvent;
 import org.justonce.sql.Database;
 
 /** Queues a tenant's order events for delivery to its outbound webhooks. */

@@ -8,17 +8,17 @@ import jakarta.inject.Inject;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 import org.justonce.messaging.ConsumedQueue;
-import org.justonce.messaging.inbox.QueueReader;
 import org.justonce.messaging.jms.Destinations;
+import org.justonce.reply.QueueReader;
 import org.justonce.reply.ReplyingInbox;
 
 /**
  * Applies the payment events of {@code justonce.payment-results}, once for each message id.
  *
- * <p>The {@link org.justonce.messaging.Inbox} begins a JTA transaction and inserts an entry for the
- * message id. If the id is new, the effect runs: for a settled payment, that is {@link
- * org.justonce.order.OrderService#markPaid}. Entry, effect and reply commit together. If the id is
- * known, the duplicate is only noted in the order's history, and gets the first reply.
+ * <p>The {@link org.justonce.messaging.IdempotentReceiver} begins a JTA transaction and inserts an
+ * inbox entry for the message id. If the id is new, the effect runs: for a settled payment, that is
+ * {@link org.justonce.order.OrderService#markPaid}. Entry, effect and reply commit together. If the
+ * id is known, the duplicate is only noted in the order's history, and gets the first reply.
  *
  * <p>The message is acknowledged when {@link #onMessage} returns. An exception rolls everything
  * back, and the broker delivers the message again.

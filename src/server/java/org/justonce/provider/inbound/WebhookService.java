@@ -11,7 +11,7 @@ import org.justonce.log.CallContext;
 import org.justonce.messaging.Delivery;
 import org.justonce.messaging.MessageIdReusedException;
 import org.justonce.messaging.MessagingProblem;
-import org.justonce.messaging.inbox.MessageFailures;
+import org.justonce.messaging.retry.MessageFailures;
 import org.justonce.node.Configured;
 import org.justonce.platform.ProblemException;
 import org.justonce.problem.AnswerException;

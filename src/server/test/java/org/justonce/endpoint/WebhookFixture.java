@@ -9,7 +9,7 @@ import org.justonce.business.TenantScope;
 import org.justonce.dialect.SqlChange;
 import org.justonce.dialect.SqlQuery;
 import org.justonce.fixture.TestDatabase;
-import org.justonce.messaging.outbox.WaitingEvent;
+import org.justonce.messaging.WaitingEvent;
 import org.justonce.sql.Database;
 import org.justonce.sql.Identifiers;
 import org.justonce.sql.StoredInstant;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import jakarta.jms.Message;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.justonce.messaging.inbox.IbmMq;
+import org.justonce.messaging.incoming.IbmMq;
 
 /** Tests which id of a request its reply carries. */
 class CorrelationTest {

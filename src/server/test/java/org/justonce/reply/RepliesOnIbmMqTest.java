@@ -17,8 +17,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.log.CallContext;
-import org.justonce.messaging.inbox.IbmMq;
-import org.justonce.messaging.inbox.UnusableMessageException;
+import org.justonce.messaging.UnusableMessageException;
+import org.justonce.messaging.incoming.IbmMq;
 
 /** Tests reply addresses and replies in the wire format of IBM MQ's client. */
 class RepliesOnIbmMqTest {

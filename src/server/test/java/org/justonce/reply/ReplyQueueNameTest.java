@@ -7,7 +7,7 @@ import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.justonce.messaging.inbox.UnusableMessageException;
+import org.justonce.messaging.UnusableMessageException;
 
 /** Tests which queues the sender of a JMS request may name for its reply. */
 class ReplyQueueNameTest {

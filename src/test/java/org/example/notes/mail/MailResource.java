@@ -16,7 +16,7 @@ import org.justonce.messaging.MessageFilter;
 import org.justonce.messaging.MessageQueries;
 import org.justonce.messaging.Outbox;
 import org.justonce.messaging.OutboxEvents;
-import org.justonce.messaging.inbox.MessageFailures;
+import org.justonce.messaging.retry.MessageFailures;
 
 /** Processes each message ("letter") once through the inbox, and appends an outbox event. */
 @Path("mail/{id}")

@@ -422,7 +422,7 @@ class OutagesIT {
   }
 
   private static long waitingConsumers(Site site) {
-    return site.server().threadsIn("org.justonce.messaging.inbox.StoreOutage");
+    return site.server().threadsIn("org.justonce.messaging.retry.StoreOutage");
   }
 
   @ParameterizedTest(name = "seed {0}")

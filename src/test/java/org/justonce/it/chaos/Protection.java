@@ -7,7 +7,7 @@ import org.justonce.idempotency.LateCommit;
 import org.justonce.idempotency.LateCommitFilter;
 import org.justonce.idempotency.store.ForgetfulStore;
 import org.justonce.idempotency.store.UnfencedStore;
-import org.justonce.messaging.ForgetfulInbox;
+import org.justonce.messaging.inbox.ForgetfulInbox;
 
 /** What a campaign can be run without, to see that it notices. */
 enum Protection {

@@ -157,7 +157,7 @@ class QuietRunOnPostgresIT extends QuietRunContract {
       await("all are taken").until(() -> site.inside("after-effect", id) == CONNECTIONS);
       new InsistentSender(brokerUrl()).send(letters(id, orders)).join();
       await("a consumer waits")
-          .until(() -> site.server().threadsIn("org.justonce.messaging.inbox.StoreOutage") > 0);
+          .until(() -> site.server().threadsIn("org.justonce.messaging.retry.StoreOutage") > 0);
       await("none is given up").during(DROUGHT).until(() -> watch.messages("DLQ") == dead);
       gate.open();
       assertThat(holders).allMatch(holder -> holder.join().status() == 201);

@@ -21,8 +21,8 @@ import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TicketsArchive;
 import org.justonce.messaging.TestedSender;
+import org.justonce.messaging.WaitingEvent;
 import org.justonce.messaging.jms.OutgoingMessage;
-import org.justonce.messaging.outbox.WaitingEvent;
 import org.justonce.text.Sha256;
 
 /** Sends events and replies to the manual's listener, past the broker's duplicate detection. */

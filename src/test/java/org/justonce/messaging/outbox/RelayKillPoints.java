@@ -8,6 +8,7 @@ import jakarta.transaction.Transactional;
 import java.time.Duration;
 import java.util.Collection;
 import org.justonce.it.archive.campaign.KillPoint;
+import org.justonce.messaging.WaitingEvent;
 
 /** The claims of relays, with the points at which a relay can be told to end its server. */
 @Alternative

@@ -7,9 +7,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.justonce.fixture.OnEachDatabase;
 import org.justonce.fixture.TestDatabase;
+import org.justonce.messaging.WaitingEvent;
 import org.justonce.messaging.maintenance.MessageCounts.Counted;
 import org.justonce.messaging.outbox.OutboxRows;
-import org.justonce.messaging.outbox.WaitingEvent;
 
 /** What the figures of the outbox count, on any database. */
 @OnEachDatabase

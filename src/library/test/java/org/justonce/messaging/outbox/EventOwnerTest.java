@@ -10,9 +10,9 @@ import org.junit.jupiter.api.Test;
 import org.justonce.fixture.OnEachDatabase;
 import org.justonce.fixture.TestDatabase;
 import org.justonce.messaging.EventParking;
-import org.justonce.messaging.OutboxEvent;
 import org.justonce.messaging.StoredEvent;
-import org.justonce.sql.StoredInstant;
+import org.justonce.messaging.TestedMessaging;
+import org.justonce.messaging.WaitingEvent;
 
 /** Tests that applications sharing an outbox each claim (lease for sending) only their events. */
 @OnEachDatabase
@@ -37,18 +37,7 @@ public class EventOwnerTest {
   }
 
   private void append(EventOwner owner, String id, String stream, int sequence) {
-    database.run(
-        em ->
-            em.persist(
-                new OutboxEvent(
-                    id,
-                    stream,
-                    sequence,
-                    "test",
-                    "{}",
-                    null,
-                    StoredInstant.now(),
-                    owner.reservation())));
+    database.run(em -> em.persist(TestedMessaging.row(id, stream, sequence, owner.reservation())));
   }
 
   private List<WaitingEvent> assertClaims(EventOwner owner, String... ids) {

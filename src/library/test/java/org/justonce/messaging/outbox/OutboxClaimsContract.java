@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.justonce.fixture.Lifetime;
 import org.justonce.fixture.Rivals;
 import org.justonce.fixture.TestDatabase;
-import org.justonce.messaging.OutboxEvent;
+import org.justonce.messaging.TestedMessaging;
+import org.justonce.messaging.WaitingEvent;
 import org.justonce.messaging.outbox.OutboxClaims.Claimed;
 
 /** What relays are promised of one another, on any database. */
@@ -182,9 +183,7 @@ abstract class OutboxClaimsContract {
   void anEventThatIsNotCommittedIsNotSent() {
     database.rollBack(
         em -> {
-          em.persist(
-              new OutboxEvent(
-                  "e1", "a", 1, "test", "never happened", null, java.time.Instant.now(), null));
+          em.persist(TestedMessaging.row("e1", "a", 1, null));
           em.flush();
           return null;
         });

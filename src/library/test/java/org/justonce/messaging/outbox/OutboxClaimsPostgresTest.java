@@ -7,6 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.justonce.fixture.OnPostgres;
 import org.justonce.fixture.TestDatabase;
+import org.justonce.messaging.WaitingEvent;
 import org.justonce.sql.Database;
 
 @OnPostgres

@@ -9,6 +9,8 @@ import org.justonce.messaging.EventFilter;
 import org.justonce.messaging.EventParking;
 import org.justonce.messaging.OutboxEvents;
 import org.justonce.messaging.StoredEvent;
+import org.justonce.messaging.TestedMessaging;
+import org.justonce.messaging.WaitingEvent;
 import org.justonce.messaging.outbox.OutboxClaims.Claimed;
 import org.justonce.sql.StoredInstant;
 
@@ -44,23 +46,24 @@ public final class OutboxRows extends OutboxClaims {
   }
 
   public EventParking.Parking park(String id) {
-    return database.commit(em -> new EventParking(em).park(id));
+    return database.commit(em -> TestedMessaging.parking(em).park(id));
   }
 
   public EventParking.Retry retry(String id) {
-    return database.commit(em -> new EventParking(em).retry(id));
+    return database.commit(em -> TestedMessaging.parking(em).retry(id));
   }
 
   public StoredEvent find(String id) {
-    return database.commit(em -> new OutboxEvents(em).find(id)).orElseThrow();
+    return database.commit(em -> TestedMessaging.events(em).find(id)).orElseThrow();
   }
 
   /** The ids of a page. */
   public List<String> list(EventFilter filter, OutboxEvents.Order order, String after, int limit) {
     return database.commit(
         em ->
-            new OutboxEvents(em)
-                .list(filter, order, after, limit).stream().map(StoredEvent::id).toList());
+            TestedMessaging.events(em).list(filter, order, after, limit).stream()
+                .map(StoredEvent::id)
+                .toList());
   }
 
   /** An event whose id is its name. Its time is the node's, as that of a real one. */

@@ -25,7 +25,9 @@ import org.justonce.fixture.OnPostgres;
 import org.justonce.fixture.TestDatabase;
 import org.justonce.messaging.EventParking;
 import org.justonce.messaging.Outbox;
+import org.justonce.messaging.TestedSender;
 import org.justonce.messaging.VmBroker;
+import org.justonce.messaging.WaitingEvent;
 import org.justonce.messaging.jms.OutgoingMessage;
 import org.justonce.messaging.jms.TransactedSender;
 import org.justonce.sql.Database;
@@ -101,7 +103,7 @@ class RelayTest {
     outbox.append("e2", "a", 2);
     database.execute(
         "UPDATE outbox SET payload = '"
-            + plain.boundFor("queue:billing").payload()
+            + TestedSender.boundFor("queue:billing", plain).payload()
             + "' WHERE id = 'e1'");
 
     try (JMSContext jms = broker.factory().createContext();
@@ -111,7 +113,8 @@ class RelayTest {
           .startsWith("{\"destination\":\"queue:billing\",\"id\":");
     }
     assertThat(received(1)).containsExactly("e2");
-    assertThatThrownBy(() -> plain.boundFor("billing")).hasMessageContaining("queue:<name>");
+    assertThatThrownBy(() -> TestedSender.boundFor("billing", plain))
+        .hasMessageContaining("queue:<name>");
   }
 
   @Test

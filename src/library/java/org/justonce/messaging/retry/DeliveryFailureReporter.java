@@ -1,0 +1,73 @@
+package org.justonce.messaging.retry;
+
+import jakarta.jms.Message;
+import java.util.Optional;
+import org.justonce.log.CallContext;
+import org.justonce.log.Log;
+import org.justonce.messaging.DeliveryFailedException;
+import org.justonce.messaging.IdempotentReceiver;
+import org.justonce.messaging.MessageIdReusedException;
+import org.justonce.messaging.UnusableMessageException;
+import org.justonce.messaging.inbox.CommitGuard;
+import org.justonce.messaging.inbox.MessageOutcome;
+import org.justonce.messaging.incoming.MessageIdentity;
+import org.justonce.metrics.Outcomes;
+
+/** Stores, counts and logs why a message delivery has failed. */
+public record DeliveryFailureReporter(MessageFailures failures, Outcomes outcomes) {
+  private static final Log LOG = Log.of(IdempotentReceiver.class);
+
+  /** Transaction: a new one, for the failure row. */
+  public void report(
+      String consumer,
+      Message message,
+      MessageIdentity identity,
+      int deliveryCount,
+      DeliveryFailedException exception) {
+    Exception failure = exception.failure();
+    CallContext.current().message(identity.name());
+    store(consumer, identity, deliveryCount, failure);
+    if (!(failure instanceof MessageIdReusedException)) {
+      outcomes.count(MessageOutcome.FAILED);
+    }
+    // Log only this library's error texts: an application's may quote the message body.
+    LOG.warn(
+        exception.getMessage()
+            + IdempotentReceiver.faultOf(message)
+                .filter(fault -> failure instanceof UnusableMessageException)
+                .flatMap(
+                    fault -> Optional.of(reason(failure)).filter(text -> text.startsWith(fault)))
+                .or(() -> Optional.of(reason(failure)).filter(CommitGuard.ROLLBACK_MESSAGE::equals))
+                .map(": "::concat)
+                .orElse(""));
+    LOG.trace(exception.getMessage(), failure);
+  }
+
+  private void store(
+      String consumer, MessageIdentity message, int deliveryCount, Exception failure) {
+    try {
+      failures.note(consumer, message, deliveryCount, reason(failure));
+    } catch (RuntimeException e) {
+      LOG.warn("Cannot store why a delivery failed", e);
+    }
+  }
+
+  /** The name of the root cause's class, which quotes nothing of a message. */
+  public static String kind(Throwable failure) {
+    return innermostCause(failure).getClass().getSimpleName();
+  }
+
+  /** The text of the root cause, which may quote the message. */
+  public static String reason(Throwable failure) {
+    Throwable innermost = innermostCause(failure);
+    return Optional.ofNullable(innermost.getMessage()).orElse(innermost.getClass().getSimpleName());
+  }
+
+  private static Throwable innermostCause(Throwable failure) {
+    Throwable innermost = failure;
+    while (innermost.getCause() != null && !innermost.equals(innermost.getCause())) {
+      innermost = innermost.getCause();
+    }
+    return innermost;
+  }
+}
