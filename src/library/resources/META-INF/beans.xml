@@ -8,6 +8,6 @@
     <exclude name="org.justonce.messaging.deadletter.DeadLetterSender"><if-class-not-available name="jakarta.jms.Message"/></exclude>
     <exclude name="org.justonce.messaging.DeadLetters"><if-class-not-available name="jakarta.jms.Message"/></exclude>
     <exclude name="org.justonce.messaging.IdempotentReceiver"><if-class-not-available name="jakarta.jms.Message"/></exclude>
-    <exclude name="org.justonce.idempotency.documentation.ProtectedOperationDescription"><if-class-not-available name="org.eclipse.microprofile.openapi.OASFilter"/></exclude>
+    <exclude name="org.justonce.idempotency.documentation.OpenApiKeyDescription"><if-class-not-available name="org.eclipse.microprofile.openapi.OASFilter"/></exclude>
   </scan>
 </beans>

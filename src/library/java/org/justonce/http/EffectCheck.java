@@ -23,6 +23,9 @@ import org.justonce.transaction.CommitWatch;
 @NodeSingleton
 public class EffectCheck {
 
+  private static final String ON_FAILURE = OnFailure.class.getName();
+  private static final String WATCHED_OPERATION = CommitWatch.WatchedOperation.class.getName();
+
   /** Source: RFC 9110, section 9.2.2, and RFC 5789. */
   private static final Set<String> NON_IDEMPOTENT_METHODS = Set.of("POST", "PATCH");
 
@@ -53,13 +56,13 @@ public class EffectCheck {
 
   /** Records what happens to the effects of the request's operation if it fails. */
   public static void expect(HttpServletRequest request, OnFailure onFailure) {
-    RequestState.of(request).onFailure = onFailure;
+    request.setAttribute(ON_FAILURE, onFailure);
   }
 
   /** Records that the request has reached its operation. An earlier failure has no effect. */
   public void operationBegins(HttpServletRequest request) {
     if (NON_IDEMPOTENT_METHODS.contains(request.getMethod())) {
-      RequestState.of(request).operation = commitWatch.begin();
+      request.setAttribute(WATCHED_OPERATION, commitWatch.begin());
     }
   }
 
@@ -78,8 +81,8 @@ public class EffectCheck {
    * @param thrown the operation's exception; may be null
    */
   public boolean isRepeatable(HttpServletRequest request, Throwable thrown) {
-    CommitWatch.WatchedOperation operation = RequestState.of(request).operation;
-    if (operation == null) {
+    if (!(request.getAttribute(WATCHED_OPERATION)
+        instanceof CommitWatch.WatchedOperation operation)) {
       return true;
     }
     return switch (onFailure(request)) {
@@ -115,7 +118,7 @@ public class EffectCheck {
   /** The value given to {@link #expect}, or else the configured default. */
   private OnFailure onFailure(HttpServletRequest request) {
     return Objects.requireNonNullElse(
-        RequestState.of(request).onFailure,
+        (OnFailure) request.getAttribute(ON_FAILURE),
         effectsInTransactions ? OnFailure.ROLLED_BACK : OnFailure.UNKNOWN);
   }
 }

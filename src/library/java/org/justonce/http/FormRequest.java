@@ -61,7 +61,7 @@ public final class FormRequest extends HttpServletRequestWrapper {
     super(request);
     this.form = isForm(request.getContentType());
     this.maxBytes = maxBytes;
-    RequestState.of(request).form = this;
+    BodyState.of(request).form = this;
   }
 
   /** One whose body, of any type, has been read. */
@@ -76,7 +76,7 @@ public final class FormRequest extends HttpServletRequestWrapper {
    * else no bytes.
    */
   static byte[] consumedOf(HttpServletRequest request) {
-    if (!isForm(request.getContentType()) || RequestState.of(request).form != null) {
+    if (!isForm(request.getContentType()) || BodyState.of(request).form != null) {
       return new byte[0];
     }
     Map<String, List<String>> ofQuery = new HashMap<>();
@@ -117,7 +117,7 @@ public final class FormRequest extends HttpServletRequestWrapper {
 
   /** Takes the parameters of a form from these bytes. */
   static void takeParametersFrom(byte[] decoded, HttpServletRequest request) {
-    RequestState state = RequestState.of(request);
+    BodyState state = BodyState.of(request);
     if (state.form != null) {
       state.form.decoded = decoded;
       state.form.parameters = null;

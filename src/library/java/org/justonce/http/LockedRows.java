@@ -15,12 +15,13 @@ public interface LockedRows {
 
   /** Attaches the hint to the request. Call it before the concurrency limit is applied. */
   static void announce(HttpServletRequest request, LockedRows rows) {
-    RequestState.of(request).lockedRows = rows;
+    request.setAttribute(LockedRows.class.getName(), rows);
   }
 
   /** The row names announced for the request; empty if there are none. */
   static Set<String> of(HttpServletRequest request) {
-    LockedRows rows = RequestState.of(request).lockedRows;
-    return rows == null ? Set.of() : rows.names();
+    return request.getAttribute(LockedRows.class.getName()) instanceof LockedRows rows
+        ? rows.names()
+        : Set.of();
   }
 }

@@ -43,14 +43,14 @@ public class RequestBody {
    * The request, such that an operation still finds its body and form in it after {@link #read}.
    */
   public static HttpServletRequest keptIn(HttpServletRequest request) {
-    return RequestState.of(request).form == null || RereadableRequest.isMultipart(request)
+    return BodyState.of(request).form == null || RereadableRequest.isMultipart(request)
         ? new RereadableRequest(request)
         : request;
   }
 
   /** Lets such a request have the parts of a multipart body, too. */
   public static void parseWith(Providers providers, HttpServletRequest request) {
-    RereadableRequest kept = RequestState.of(request).rereadableRequest;
+    RereadableRequest kept = BodyState.of(request).rereadableRequest;
     if (kept != null) {
       kept.parseWith(providers);
     }
@@ -63,7 +63,7 @@ public class RequestBody {
 
   /** The body bytes as received, before any decompression; empty when there is none. */
   public static byte[] received(ContainerRequestContext request) {
-    return Objects.requireNonNullElse(RequestState.of(request).body, new byte[0]);
+    return Objects.requireNonNullElse(BodyState.of(request).body, new byte[0]);
   }
 
   /**
@@ -74,7 +74,7 @@ public class RequestBody {
    *     announced and for corrupt gzip, 415 for another coding
    */
   public void read(ContainerRequestContext request, HttpServletRequest servletRequest) {
-    if (RequestState.of(request).body != null) {
+    if (BodyState.of(request).body != null) {
       return;
     }
     byte[] received = read(request.getEntityStream());
@@ -85,7 +85,7 @@ public class RequestBody {
       requireWhole(request, received.length);
     }
     byte[] decoded = decode(request, received);
-    RequestState.of(request).body = received;
+    BodyState.of(request).body = received;
     request.setEntityStream(new ByteArrayInputStream(decoded));
     FormRequest.takeParametersFrom(decoded, servletRequest);
   }
@@ -129,7 +129,7 @@ public class RequestBody {
       }
     }
     requireWhole(request, length);
-    RequestState.of(request).body = digest.digest();
+    BodyState.of(request).body = digest.digest();
     request.setEntityStream(InputStream.nullInputStream());
   }
 

@@ -19,6 +19,7 @@ public final class RequestContext {
   /** The header by which caller and log name a request. */
   public static final String REQUEST_ID = "X-Request-ID";
 
+  private static final String ATTRIBUTE = RequestContext.class.getName();
   private static final Pattern REQUEST_ID_FORM = Pattern.compile("[A-Za-z0-9._~:/@-]{1,128}");
 
   private RequestContext() {}
@@ -29,12 +30,13 @@ public final class RequestContext {
    */
   public static CallContext of(
       HttpServletRequest request, HttpServletResponse response, KeyHeader keyHeader) {
-    RequestState state = RequestState.of(request);
-    if (state.context == null) {
-      state.context = read(request, keyHeader);
+    CallContext context = (CallContext) request.getAttribute(ATTRIBUTE);
+    if (context == null) {
+      context = read(request, keyHeader);
+      request.setAttribute(ATTRIBUTE, context);
     }
-    mark(response, state.context.requestId());
-    return state.context;
+    mark(response, context.requestId());
+    return context;
   }
 
   public static void mark(HttpServletResponse response, String requestId) {

@@ -36,7 +36,7 @@ final class RereadableRequest extends HttpServletRequestWrapper {
 
   RereadableRequest(HttpServletRequest request) {
     super(request);
-    RequestState.of(request).rereadableRequest = this;
+    BodyState.of(request).rereadableRequest = this;
   }
 
   static boolean isMultipart(ServletRequest request) {

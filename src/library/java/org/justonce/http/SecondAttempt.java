@@ -2,13 +2,15 @@ package org.justonce.http;
 
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.core.Response;
+import java.util.Optional;
 import org.justonce.platform.Problem;
 import org.justonce.sql.PostponedChanges;
 
 /**
  * How an optimistic operation runs again, if its {@linkplain PostponedChanges postponed writes}
  * violate a check constraint. Its first response is then dropped, and its transaction rolled back.
- * The second attempt runs in a new transaction, with a new claim of the same key.
+ * {@code KeyedRequest.complete} then runs the second attempt in a new transaction, with a new claim
+ * of the same key.
  *
  * <p>It is internal, and not part of the library's API.
  */
@@ -23,11 +25,11 @@ public interface SecondAttempt {
 
   /** Attaches the second attempt to the request. Call it before the operation returns. */
   static void offer(HttpServletRequest request, SecondAttempt attempt) {
-    RequestState.of(request).secondAttempt = attempt;
+    request.setAttribute(SecondAttempt.class.getName(), attempt);
   }
 
-  /** The request's second attempt; null if its operation has offered none. */
-  static SecondAttempt of(HttpServletRequest request) {
-    return RequestState.of(request).secondAttempt;
+  /** The request's second attempt; empty if its operation has offered none. */
+  static Optional<SecondAttempt> of(HttpServletRequest request) {
+    return Optional.ofNullable((SecondAttempt) request.getAttribute(SecondAttempt.class.getName()));
   }
 }

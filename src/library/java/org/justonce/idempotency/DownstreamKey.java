@@ -2,7 +2,6 @@ package org.justonce.idempotency;
 
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Optional;
-import org.justonce.idempotency.key.RecordId;
 import org.justonce.text.Sha256;
 
 /**
@@ -18,8 +17,7 @@ public final class DownstreamKey {
    * digits; empty for a call without a key.
    */
   public static Optional<String> of(HttpServletRequest request) {
-    ProtectedCall call = ProtectedCall.of(request);
-    return call == null || !call.isKeyed() ? Optional.empty() : Optional.of(of(call.key()));
+    return KeyedRequest.of(request).map(keyed -> of(keyed.key()));
   }
 
   /** The same for any key. */

@@ -16,8 +16,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.justonce.http.EffectCheck;
 import org.justonce.http.KeyHeader;
+import org.justonce.http.LockedRows;
 import org.justonce.http.RequestBody;
+import org.justonce.idempotency.admission.Admission;
 import org.justonce.idempotency.admission.KeyConflicts;
 import org.justonce.idempotency.admission.Patience;
 import org.justonce.idempotency.admission.WaitingCallers;
@@ -25,30 +28,32 @@ import org.justonce.idempotency.key.Credentials;
 import org.justonce.idempotency.key.Fingerprint;
 import org.justonce.idempotency.key.Fingerprints;
 import org.justonce.idempotency.key.IdempotencyKey;
-import org.justonce.idempotency.key.RecordId;
-import org.justonce.idempotency.operation.ProtectedOperation;
-import org.justonce.idempotency.operation.ProtectedOperations;
-import org.justonce.idempotency.response.ServletOutput;
+import org.justonce.idempotency.operation.ApiOutcome;
+import org.justonce.idempotency.operation.OperationPolicies;
+import org.justonce.idempotency.operation.OperationPolicy;
+import org.justonce.idempotency.servlet.RequestEnd;
+import org.justonce.idempotency.servlet.ServletOutput;
 import org.justonce.idempotency.store.IdempotencyStore.ClaimResult;
-import org.justonce.idempotency.store.JpaIdempotencyStore;
 import org.justonce.idempotency.store.KeyClaim;
-import org.justonce.idempotency.store.RecentAnswers;
+import org.justonce.idempotency.store.RecentResponses;
 import org.justonce.idempotency.store.RunningKeys;
-import org.justonce.idempotency.store.StoredAnswer;
+import org.justonce.idempotency.store.StoredResponse;
 import org.justonce.log.CallContext;
 import org.justonce.metrics.Outcomes;
 import org.justonce.platform.CallerTenant;
 import org.justonce.platform.ProblemException;
+import org.justonce.throttle.FairQueue;
 
 /**
  * The API layer: persists an {@link IdempotencyRecord} for each tenant and key, so that a request
  * takes effect once. A request with a key has one of three outcomes:
  *
  * <ul>
- *   <li><b>Claim.</b> The key is new. A transaction begins, {@link JpaIdempotencyStore} inserts the
- *       record, and the operation runs in that transaction. {@link AnswerRecorder} then stores the
- *       response and commits record and effect together, before it sends the first byte. The
- *       operation's rejections are stored too, but a 5xx rolls everything back and frees the key.
+ *   <li><b>Claim.</b> The key is new. {@link KeyedRequest#claim} begins a transaction and inserts
+ *       the record, and the operation runs in that transaction. {@link KeyedRequest#complete} then
+ *       stores the response, and commits record and effect together before the first byte is sent.
+ *       The operation's rejections are stored too, but a 5xx rolls everything back and frees the
+ *       key.
  *   <li><b>Replay.</b> The same request has completed before. It gets the stored response, and the
  *       operation does not run.
  *   <li><b>Conflict.</b> The key belongs to a different request or to other {@link Credentials}, or
@@ -79,26 +84,25 @@ public class IdempotencyFilter implements ContainerRequestFilter {
 
   @Inject private FailFastSwitch failFast;
   @Inject private Outcomes outcomes;
-  @Inject private ProtectedOperations operations;
-  @Inject private RecentAnswers cache;
+  @Inject private OperationPolicies operations;
+  @Inject private RecentResponses cache;
   @Inject private RunningKeys running;
   @Inject private WaitingCallers waiting;
   @Inject private KeyConflicts conflicts;
-  @Inject private ProtectedCalls calls;
-  @Inject private UnguardedCall unguarded;
+  @Inject private Admission admission;
+  @Inject private NodeServices node;
+  @Inject private RequestEnd endOfRequestScope;
   @Inject private KeyHeader keyHeader;
   @Inject private RequestBody body;
   @Inject private Fingerprints fingerprints;
 
   @Override
   public void filter(ContainerRequestContext context) {
-    ProtectedRequest state = ProtectedRequest.of(request);
-    boolean admittedEarlier = state.operation != null;
+    boolean admittedEarlier = OperationPolicies.attachedTo(request).isPresent();
     if (KeyHeader.isSafe(context.getMethod()) || admittedEarlier) {
       return;
     }
-    ProtectedOperation operation = operations.of(routed);
-    state.operation = operation;
+    OperationPolicy operation = operations.attach(request, routed);
     try {
       failFast.requireOpen();
       body.read(context, request);
@@ -108,12 +112,9 @@ public class IdempotencyFilter implements ContainerRequestFilter {
       ApiOutcome.of(e.problem().type()).ifPresent(outcomes::count);
       throw e;
     }
-    if (!state.isGuarded) {
-      unguarded.endWithTheRequest(state.call);
-    }
   }
 
-  private void admit(ContainerRequestContext context, ProtectedOperation operation) {
+  private void admit(ContainerRequestContext context, OperationPolicy operation) {
     List<String> fields = keyHeader.fields(request);
     if (fields.isEmpty()) {
       admitWithoutKey(operation);
@@ -146,14 +147,14 @@ public class IdempotencyFilter implements ContainerRequestFilter {
    */
   private void claimOrReplay(
       ContainerRequestContext context,
-      ProtectedOperation operation,
+      OperationPolicy operation,
       KeyClaim claim,
       Patience patience) {
     while (true) {
-      Optional<RecentAnswers.RecentAnswer> cached = cache.find(claim.id());
+      Optional<RecentResponses.Entry> cached = cache.find(claim.id());
       if (cached.isPresent()) {
         conflicts.requireSameRequest(cached.get().fingerprint(), claim.fingerprint());
-        replay(context, cached.get().answer());
+        replay(context, cached.get().response());
         return;
       }
       Optional<RunningKeys.RunningCall> concurrent = running.enter(claim);
@@ -161,14 +162,16 @@ public class IdempotencyFilter implements ContainerRequestFilter {
         awaitEnd(concurrent.get(), operation, claim, patience);
         continue;
       }
-      switch (calls.beginAndClaim(request, operation, claim)) {
+      KeyedRequest keyed = new KeyedRequest(node, request, operation, claim);
+      switch (keyed.claim()) {
         case ClaimResult.Claimed _ -> {
-          ProtectedRequest.of(request).servletOutput.ifPresent(ServletOutput::hold);
+          requestEnd().releaseBy(keyed::release);
+          ServletOutput.of(request).ifPresent(ServletOutput::hold);
           return;
         }
         case ClaimResult.Completed completed -> {
           conflicts.requireSameRequest(completed.fingerprint(), claim.fingerprint());
-          replay(context, completed.answer());
+          replay(context, completed.response());
           return;
         }
         case ClaimResult.Running(boolean otherRequest) -> {
@@ -192,7 +195,7 @@ public class IdempotencyFilter implements ContainerRequestFilter {
    */
   private void awaitEnd(
       RunningKeys.RunningCall concurrent,
-      ProtectedOperation operation,
+      OperationPolicy operation,
       KeyClaim claim,
       Patience patience) {
     if (!running.awaitDecision(concurrent)) {
@@ -219,10 +222,10 @@ public class IdempotencyFilter implements ContainerRequestFilter {
         : ofBytes;
   }
 
-  private void replay(ContainerRequestContext context, StoredAnswer answer) {
+  private void replay(ContainerRequestContext context, StoredResponse stored) {
     outcomes.count(ApiOutcome.REPLAYED);
-    ProtectedRequest.of(request).replayedResponse = answer;
-    context.abortWith(answer.replay());
+    ResponseRecorder.protectReplay(request, stored);
+    context.abortWith(stored.replay());
   }
 
   /**
@@ -233,9 +236,18 @@ public class IdempotencyFilter implements ContainerRequestFilter {
     return url.substring(url.indexOf('/', url.indexOf("://") + 3));
   }
 
-  private void admitWithoutKey(ProtectedOperation operation) {
+  /** A request without a key holds only a permit. Its operation begins its own transaction. */
+  private void admitWithoutKey(OperationPolicy operation) {
     operations.requireKeyOptional(operation);
-    calls.begin(request, operation);
+    FairQueue.Permit permit = admission.admit(request, operation, LockedRows.of(request));
+    requestEnd().releaseBy(permit::close);
+    if (operation.hold() == Idempotent.Hold.LEASED) {
+      EffectCheck.expect(request, EffectCheck.OnFailure.UNKNOWN);
+    }
     outcomes.count(ApiOutcome.UNKEYED);
+  }
+
+  private RequestEnd requestEnd() {
+    return RequestEnd.ofServletFilter(request).orElse(endOfRequestScope);
   }
 }

@@ -16,11 +16,10 @@ import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import org.justonce.idempotency.key.Fingerprint;
-import org.justonce.idempotency.key.RecordId;
 import org.justonce.idempotency.store.IdempotencyStore.ClaimResult;
 import org.justonce.idempotency.store.KeyClaim;
 import org.justonce.idempotency.store.RecordRows;
-import org.justonce.idempotency.store.StoredAnswer;
+import org.justonce.idempotency.store.StoredResponse;
 import org.justonce.sql.StoredInstant;
 
 /**
@@ -110,7 +109,7 @@ public class IdempotencyRecord {
   }
 
   /** Ends the claim, and keeps the response for all retries. */
-  public void complete(StoredAnswer response) {
+  public void complete(StoredResponse response) {
     state = State.COMPLETED;
     owner = null;
     status = response.status();
@@ -146,9 +145,9 @@ public class IdempotencyRecord {
     if (state != State.COMPLETED || isExpired()) {
       return Optional.empty();
     }
-    StoredAnswer response =
-        new StoredAnswer(
-            status, StoredAnswer.headersFromText(headers), body == null ? new byte[0] : body);
+    StoredResponse response =
+        new StoredResponse(
+            status, StoredResponse.headersFromText(headers), body == null ? new byte[0] : body);
     return Optional.of(
         new ClaimResult.Completed(fingerprint(), response, Duration.between(readAt, expiresAt)));
   }

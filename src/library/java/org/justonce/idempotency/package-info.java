@@ -1,7 +1,15 @@
 /**
- * The API layer: one request takes effect once, and every answer to it is the first answer. A
- * request passes {@link org.justonce.idempotency.IdempotencyFilter} (claim, replay or conflict),
- * the operation, and {@link org.justonce.idempotency.AnswerRecorder} (record, commit, send). Knows
- * no business and not how callers authenticate; uses {@code platform} only.
+ * The API layer: a request with an idempotency key takes effect once, and each retry gets the first
+ * response. It knows no business, and not how callers authenticate. Read in this order:
+ *
+ * <ol>
+ *   <li>{@link org.justonce.idempotency.Idempotent} marks an operation.
+ *   <li>{@link org.justonce.idempotency.IdempotencyFilter} decides between claim, replay and
+ *       conflict.
+ *   <li>{@link org.justonce.idempotency.KeyedRequest} claims the key, and begins, commits and rolls
+ *       back the transaction.
+ *   <li>{@link org.justonce.idempotency.ResponseRecorder} holds the response back until the commit.
+ *   <li>{@link org.justonce.idempotency.IdempotencyRecord} is what is stored.
+ * </ol>
  */
 package org.justonce.idempotency;

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.justonce.container.SetupException;
 import org.justonce.http.KeyHeader;
 import org.justonce.idempotency.Idempotent;
-import org.justonce.idempotency.operation.ProtectedOperationCheck;
+import org.justonce.idempotency.operation.OperationScanner;
 import org.justonce.library.check.ContainerCheck;
 
 /** Finds the methods that {@link Idempotent} protects, and reports misplaced annotations. */
@@ -77,7 +77,7 @@ public final class AnnotatedOperations {
     if (Modifier.isAbstract(type.getModifiers())) {
       return;
     }
-    List<String> unprotectedMethods = ProtectedOperationCheck.unprotectedIn(type);
+    List<String> unprotectedMethods = OperationScanner.unprotectedIn(type);
     if (!unprotectedMethods.isEmpty()) {
       failOrWarn(String.join(". ", unprotectedMethods) + ".", true);
     }

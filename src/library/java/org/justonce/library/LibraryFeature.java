@@ -5,10 +5,10 @@ import jakarta.ws.rs.core.Configuration;
 import jakarta.ws.rs.core.Feature;
 import jakarta.ws.rs.core.FeatureContext;
 import java.util.List;
-import org.justonce.idempotency.AnswerRecorder;
 import org.justonce.idempotency.IdempotencyFilter;
-import org.justonce.idempotency.KeyActionFilter;
+import org.justonce.idempotency.ResponseRecorder;
 import org.justonce.idempotency.admission.PreferenceAppliedFilter;
+import org.justonce.idempotency.response.KeyActionFilter;
 import org.justonce.library.check.ReflectionCheck;
 import org.justonce.library.operation.OperationFilter;
 import org.justonce.library.operation.UnknownCallerFilter;
@@ -24,7 +24,7 @@ public class LibraryFeature implements Feature {
   /** The providers in the library's jar. */
   public static final List<Class<?>> PROVIDERS =
       List.of(
-          AnswerRecorder.class,
+          ResponseRecorder.class,
           IdempotencyFilter.class,
           KeyActionFilter.class,
           PreferenceAppliedFilter.class,

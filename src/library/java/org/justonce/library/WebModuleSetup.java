@@ -14,8 +14,8 @@ import jakarta.ws.rs.Path;
 import java.util.Map;
 import java.util.Set;
 import org.justonce.idempotency.Idempotent;
-import org.justonce.idempotency.ProtectedCallGuard;
 import org.justonce.idempotency.documentation.PolicyPage;
+import org.justonce.idempotency.servlet.IdempotencyServletFilter;
 import org.justonce.library.check.ContainerCheck;
 import org.justonce.library.operation.TransactionCheck;
 import org.justonce.problem.ProblemPage;
@@ -76,7 +76,8 @@ public class WebModuleSetup implements ServletContainerInitializer, ServletConte
   private static void setUp(ServletContext module) {
     if (!hasServletFilter(module)) {
       FilterRegistration.Dynamic filter =
-          module.addFilter(ProtectedCallGuard.class.getName(), ProtectedCallGuard.class);
+          module.addFilter(
+              IdempotencyServletFilter.class.getName(), IdempotencyServletFilter.class);
       filter.setAsyncSupported(true);
       filter.addMappingForUrlPatterns(null, true, "/*");
     }
@@ -85,7 +86,7 @@ public class WebModuleSetup implements ServletContainerInitializer, ServletConte
   }
 
   public static boolean hasServletFilter(ServletContext module) {
-    return isRegistered(module.getFilterRegistrations(), ProtectedCallGuard.class);
+    return isRegistered(module.getFilterRegistrations(), IdempotencyServletFilter.class);
   }
 
   private static void addPage(ServletContext module, Class<? extends Servlet> page) {

@@ -3,7 +3,6 @@ package org.justonce.platform;
 import jakarta.servlet.http.HttpServletRequest;
 import java.security.Principal;
 import java.util.regex.Pattern;
-import org.justonce.http.RequestState;
 import org.justonce.log.CallContext;
 import org.justonce.problem.CommonProblem;
 import org.justonce.text.Sha256;
@@ -25,6 +24,20 @@ public final class CallerTenant {
   /** What {@link #of} makes of a long name. */
   private static final Pattern OF_LONG_PRINCIPAL = Pattern.compile("[0-9a-f]{64}");
 
+  private static final String ATTRIBUTE = CallerTenant.class.getName();
+
+  /** What authentication has found. A request has none of these until it is authenticated. */
+  private sealed interface Membership {}
+
+  private record Tenant(String name) implements Membership {}
+
+  /**
+   * The caller belongs to no tenant.
+   *
+   * @param caller null unless another layer than the container knows the caller
+   */
+  private record NoTenant(Principal caller) implements Membership {}
+
   private CallerTenant() {}
 
   /**
@@ -37,20 +50,17 @@ public final class CallerTenant {
     if (tenant.isEmpty() || tenant.length() > MAX_LENGTH) {
       throw new IllegalArgumentException("a tenant has 1 to 64 characters: " + tenant);
     }
-    put(request, tenant);
+    request.setAttribute(ATTRIBUTE, new Tenant(tenant));
     CallContext.current().tenant(tenant);
   }
 
   /** Says that the caller belongs to no tenant, whoever it is; its keys are its own. */
   public static void setNone(HttpServletRequest request) {
-    put(request, null);
+    request.setAttribute(ATTRIBUTE, new NoTenant(null));
   }
 
-  private static void put(HttpServletRequest request, String tenant) {
-    RequestState state = RequestState.of(request);
-    state.tenant = tenant;
-    state.hasNoTenant = tenant == null;
-    state.caller = null;
+  private static Membership membership(HttpServletRequest request) {
+    return (Membership) request.getAttribute(ATTRIBUTE);
   }
 
   /**
@@ -60,11 +70,11 @@ public final class CallerTenant {
    *     for none. All callers without any principal share one tenant
    */
   public static void setIfUnknown(HttpServletRequest request, Principal principal) {
-    RequestState state = RequestState.of(request);
-    if (state.hasNoTenant && isNamed(principal)) {
-      state.caller = principal;
+    Membership known = membership(request);
+    if (known instanceof NoTenant && isNamed(principal)) {
+      request.setAttribute(ATTRIBUTE, new NoTenant(principal));
     }
-    if (state.hasNoTenant || state.tenant != null) {
+    if (known != null) {
       return;
     }
     if (isNamed(principal)) {
@@ -87,7 +97,7 @@ public final class CallerTenant {
    *     said so, or nothing was set and nobody is logged in
    */
   public static String require(HttpServletRequest request) {
-    if (RequestState.of(request).hasNoTenant) {
+    if (membership(request) instanceof NoTenant) {
       throw noTenant();
     }
     return keyScope(request);
@@ -101,11 +111,14 @@ public final class CallerTenant {
    * @throws ProblemException 403 {@code forbidden} when nothing was set and nobody is logged in
    */
   public static String keyScope(HttpServletRequest request) {
-    RequestState state = RequestState.of(request);
-    if (state.tenant != null) {
-      return state.tenant;
+    Membership known = membership(request);
+    if (known instanceof Tenant(String name)) {
+      return name;
     }
-    Principal caller = state.caller != null ? state.caller : request.getUserPrincipal();
+    Principal caller =
+        known instanceof NoTenant(Principal named) && named != null
+            ? named
+            : request.getUserPrincipal();
     if (!isNamed(caller)) {
       throw noTenant();
     }

@@ -1,8 +1,6 @@
 package org.justonce.transaction;
 
 import jakarta.annotation.Priority;
-import jakarta.enterprise.inject.Instance;
-import jakarta.inject.Inject;
 import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.Interceptor;
 import jakarta.interceptor.InvocationContext;
@@ -13,7 +11,6 @@ import jakarta.transaction.SystemException;
 import jakarta.transaction.TransactionalException;
 import java.io.Serializable;
 import java.util.stream.Stream;
-import org.justonce.container.Guest;
 
 /**
  * Wraps a failed commit in a {@link TransactionalException}. WildFly and Payara throw the checked
@@ -26,7 +23,6 @@ import org.justonce.container.Guest;
 class FailedCommitInterceptor implements Serializable {
 
   private static final long serialVersionUID = 1L;
-  @Inject private Instance<Guest> libraryModeMarker;
 
   @AroundInvoke
   Object wrapCommitFailure(InvocationContext call) throws Exception {
@@ -48,8 +44,8 @@ class FailedCommitInterceptor implements Serializable {
     }
   }
 
-  private boolean isBeanOfHostApplication(InvocationContext call) {
-    return libraryModeMarker.isResolvable()
-        && !call.getMethod().getDeclaringClass().getName().startsWith("org.justonce.");
+  /** An application's own beans throw what they would throw without this library. */
+  private static boolean isBeanOfHostApplication(InvocationContext call) {
+    return !call.getMethod().getDeclaringClass().getName().startsWith("org.justonce.");
   }
 }

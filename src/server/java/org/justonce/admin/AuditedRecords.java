@@ -3,10 +3,10 @@ package org.justonce.admin;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
+import org.justonce.idempotency.RecordId;
 import org.justonce.idempotency.administration.IdempotencyRecords;
 import org.justonce.idempotency.administration.IdempotencyRecords.Expiry;
 import org.justonce.idempotency.administration.IdempotencyRecords.Release;
-import org.justonce.idempotency.key.RecordId;
 import org.justonce.security.AuditAction;
 
 /** Changes records and notes who has done so and why. */

@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import org.justonce.dialect.SqlQuery;
-import org.justonce.idempotency.key.RecordId;
+import org.justonce.idempotency.RecordId;
 import org.justonce.sql.Database;
 
 /**

@@ -15,7 +15,7 @@ import org.justonce.console.page.ListPage;
 import org.justonce.console.page.PageParameters;
 import org.justonce.console.page.PageUrls;
 import org.justonce.console.page.StoredAmounts;
-import org.justonce.idempotency.key.RecordId;
+import org.justonce.idempotency.RecordId;
 import org.justonce.inquiry.AuditList;
 import org.justonce.node.paging.Sort;
 import org.justonce.node.paging.TimeRange;

@@ -15,10 +15,10 @@ import org.justonce.admin.ReleaseRecord;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.DetailPage;
 import org.justonce.idempotency.IdempotencyProblem;
-import org.justonce.idempotency.KeyRules;
+import org.justonce.idempotency.RecordId;
 import org.justonce.idempotency.administration.IdempotencyRecords;
 import org.justonce.idempotency.administration.StoredRecord;
-import org.justonce.idempotency.key.RecordId;
+import org.justonce.idempotency.admission.KeyRules;
 
 /** One idempotency record in the console, and what may be done to it. */
 @Named("record")

@@ -15,7 +15,7 @@ import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.Labels;
 import org.justonce.console.page.PageParameters;
 import org.justonce.console.page.PageUrls;
-import org.justonce.idempotency.key.RecordId;
+import org.justonce.idempotency.RecordId;
 import org.justonce.inquiry.Search;
 import org.justonce.inquiry.SearchHit;
 import org.justonce.messaging.DeadLetter;

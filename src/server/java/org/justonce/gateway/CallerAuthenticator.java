@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.justonce.container.NodeSingleton;
-import org.justonce.idempotency.store.StoredAnswer;
+import org.justonce.idempotency.store.StoredResponse;
 import org.justonce.log.Log;
 import org.justonce.platform.CallerTenant;
 import org.justonce.platform.ProblemException;
@@ -57,7 +57,8 @@ class CallerAuthenticator {
           .authenticate(request, response.errorResponse())
           .map(CallerAuthenticator::fromApiKey);
     }
-    StoredAnswer checkResponse = callLoginCheck(service, requests, Caller.anonymousShare(request));
+    StoredResponse checkResponse =
+        callLoginCheck(service, requests, Caller.anonymousShare(request));
     if (REJECTION_STATUSES.contains(checkResponse.status())) {
       response.writeRejection(checkResponse);
       return Optional.empty();
@@ -77,7 +78,7 @@ class CallerAuthenticator {
         client.keyScope());
   }
 
-  private StoredAnswer callLoginCheck(
+  private StoredResponse callLoginCheck(
       UpstreamService service, ServiceRequestFactory requests, String share) {
     URI authUrl = service.route().authUrl().orElseThrow();
     UpstreamService.Permit permit = service.acquirePermit(share);
@@ -94,7 +95,7 @@ class CallerAuthenticator {
   }
 
   /** Requires a name, because nameless callers would share idempotency keys and responses. */
-  private String callerName(StoredAnswer checkResponse, Route route) {
+  private String callerName(StoredResponse checkResponse, Route route) {
     if (checkResponse.status() / 100 != 2) {
       throw reportFailure(route, "answered with status " + checkResponse.status());
     }

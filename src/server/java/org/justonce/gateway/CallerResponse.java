@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.justonce.idempotency.admission.Patience;
-import org.justonce.idempotency.store.StoredAnswer;
-import org.justonce.idempotency.store.StoredAnswer.Header;
+import org.justonce.idempotency.store.StoredResponse;
+import org.justonce.idempotency.store.StoredResponse.Header;
 import org.justonce.log.Log;
 import org.justonce.node.transfer.ConnectionAborter;
 import org.justonce.platform.ProblemException;
@@ -38,7 +38,7 @@ record CallerResponse(
       Set.of("date", "server", "alt-svc", "x-request-id", "x-content-type-options");
 
   /** Drops the headers that the caller must not get, and points URLs to the gateway. */
-  StoredAnswer rewriteHeaders(StoredAnswer serviceResponse) {
+  StoredResponse rewriteHeaders(StoredResponse serviceResponse) {
     String scheme =
         "https".equals(request.getHeader("X-Forwarded-Proto")) ? "https" : request.getScheme();
     String host =
@@ -72,7 +72,7 @@ record CallerResponse(
    *
    * @throws ProblemException 502 {@code service-answer-lost}
    */
-  void write(StoredAnswer serviceResponse) {
+  void write(StoredResponse serviceResponse) {
     writeStatusAndHeaders(serviceResponse);
     if (!request.getMethod().equals("HEAD")
         && serviceResponse.status() != 204
@@ -87,7 +87,7 @@ record CallerResponse(
   }
 
   /** Sends the rejection from the service's auth URL, and adds CORS headers if it has none. */
-  void writeRejection(StoredAnswer rejection) {
+  void writeRejection(StoredResponse rejection) {
     if (!HeaderFields.has(rejection.headers(), "Access-Control-Allow-Origin")) {
       errorResponse().setStatus(rejection.status());
     }
@@ -100,7 +100,8 @@ record CallerResponse(
    * @param beforeEnd gets the buffered response before the last chunk, unless the caller is gone
    * @throws NoResponseException when the body breaks off; see {@link ConnectionAborter}
    */
-  void stream(StoredAnswer head, ServiceResponse body, Consumer<Optional<StoredAnswer>> beforeEnd)
+  void stream(
+      StoredResponse head, ServiceResponse body, Consumer<Optional<StoredResponse>> beforeEnd)
       throws NoResponseException {
     writeStatusAndHeaders(head);
     if (body.contentLength() >= 0) {
@@ -116,7 +117,7 @@ record CallerResponse(
   }
 
   /** Sets status and headers. A CSP sandbox protects the admin console, on the same origin. */
-  private void writeStatusAndHeaders(StoredAnswer head) {
+  private void writeStatusAndHeaders(StoredResponse head) {
     try {
       response.setStatus(head.status());
       crossOrigin

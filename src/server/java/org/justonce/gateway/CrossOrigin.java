@@ -4,8 +4,8 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.justonce.idempotency.store.StoredAnswer;
-import org.justonce.idempotency.store.StoredAnswer.Header;
+import org.justonce.idempotency.store.StoredResponse;
+import org.justonce.idempotency.store.StoredResponse.Header;
 
 /**
  * The gateway's CORS handling. The upstream service decides which origins may call; this class lets
@@ -34,8 +34,8 @@ record CrossOrigin(HttpServletRequest request, List<String> keyHeaders) {
   }
 
   /** Reduces the service's preflight response to CORS headers, and allows the gateway's headers. */
-  StoredAnswer preflightResponse(StoredAnswer upstream, Route route) {
-    StoredAnswer corsResponse =
+  StoredResponse preflightResponse(StoredResponse upstream, Route route) {
+    StoredResponse corsResponse =
         HeaderFields.withHeaders(
             upstream,
             upstream.headers().stream()

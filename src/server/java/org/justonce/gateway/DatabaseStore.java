@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.justonce.idempotency.key.RecordId;
+import org.justonce.idempotency.RecordId;
 import org.justonce.idempotency.store.IdempotencyStore;
 import org.justonce.idempotency.store.IdempotencyStore.ClaimResult;
 import org.justonce.idempotency.store.KeyClaim;
-import org.justonce.idempotency.store.StoredAnswer;
+import org.justonce.idempotency.store.StoredResponse;
 
 /**
  * Stores the gateway's idempotency records in the same table as the API's records.
@@ -55,7 +55,7 @@ record DatabaseStore(Transactions transactions, Optional<Duration> tombstoneLife
   }
 
   @Override
-  public boolean complete(KeyClaim claim, StoredAnswer response) {
+  public boolean complete(KeyClaim claim, StoredResponse response) {
     return transactions.run(store -> store.complete(claim, response), ownsKey -> ownsKey);
   }
 

@@ -12,7 +12,7 @@ import org.eclipse.microprofile.config.Config;
 import org.justonce.container.NodeSingleton;
 import org.justonce.idempotency.FailFastCause;
 import org.justonce.idempotency.FailFastSwitch;
-import org.justonce.idempotency.KeyRules;
+import org.justonce.idempotency.admission.KeyRules;
 import org.justonce.log.Log;
 import org.justonce.metrics.Figures;
 import org.justonce.metrics.Meters;

@@ -7,12 +7,12 @@ import java.util.Optional;
 import java.util.Set;
 import org.justonce.gateway.RouteMetrics.Outcome;
 import org.justonce.idempotency.IdempotencyProblem;
-import org.justonce.idempotency.KeyRules;
+import org.justonce.idempotency.admission.KeyRules;
 import org.justonce.idempotency.admission.Patience;
 import org.justonce.idempotency.store.IdempotencyStore.ClaimResult;
 import org.justonce.idempotency.store.KeyClaim;
-import org.justonce.idempotency.store.StoredAnswer;
-import org.justonce.idempotency.store.StoredAnswer.Header;
+import org.justonce.idempotency.store.StoredResponse;
+import org.justonce.idempotency.store.StoredResponse.Header;
 import org.justonce.platform.KeyAction;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
@@ -58,7 +58,7 @@ final class GatewayCall {
    * @throws ProblemException as {@link HeldKeys} and {@link KeyRules} do; 409, 410, 502, 504; 503
    *     {@code effect-unknown} on an at-most-once route
    */
-  Optional<StoredAnswer> respond(KeyClaim requestedClaim, ServiceRequest serviceRequest) {
+  Optional<StoredResponse> respond(KeyClaim requestedClaim, ServiceRequest serviceRequest) {
     try {
       return replayOrForward(requestedClaim, serviceRequest);
     } catch (ProblemException e) {
@@ -67,7 +67,7 @@ final class GatewayCall {
     }
   }
 
-  private Optional<StoredAnswer> replayOrForward(
+  private Optional<StoredResponse> replayOrForward(
       KeyClaim requestedClaim, ServiceRequest serviceRequest) {
     // First claim without taking over a key that an earlier attempt has abandoned.
     KeyClaim claim = requestedClaim.takingNothingOver();
@@ -81,7 +81,7 @@ final class GatewayCall {
       case ClaimResult.Claimed _ -> forward(claim, serviceRequest);
       case ClaimResult.Completed completed -> {
         keyRules.requireSame(completed.fingerprint(), claim.fingerprint());
-        yield Optional.of(replay(completed.answer()));
+        yield Optional.of(replay(completed.response()));
       }
       case ClaimResult.Running(boolean otherRequest) ->
           throw otherRequest
@@ -109,7 +109,7 @@ final class GatewayCall {
     }
   }
 
-  private Optional<StoredAnswer> forward(KeyClaim claim, ServiceRequest serviceRequest) {
+  private Optional<StoredResponse> forward(KeyClaim claim, ServiceRequest serviceRequest) {
     holdsKey = true;
     try (ServiceResponse response = streamer.service().send(serviceRequest)) {
       return shouldStore(response.head().status(), claim)
@@ -130,15 +130,15 @@ final class GatewayCall {
         && !(claim.takesOver() && status >= 400);
   }
 
-  private Optional<StoredAnswer> relayWithoutStoring(KeyClaim claim, ServiceResponse response)
+  private Optional<StoredResponse> relayWithoutStoring(KeyClaim claim, ServiceResponse response)
       throws NoResponseException {
-    StoredAnswer head = streamer.caller().rewriteHeaders(response.head());
+    StoredResponse head = streamer.caller().rewriteHeaders(response.head());
     boolean mayHaveActed = claim.takesOver() || !route.harmlessStatuses().contains(head.status());
     relinquishKey(claim, mayHaveActed);
     if (mayHaveActed && route.atMostOnce() && PROXY_FAILURES.contains(head.status())) {
       throw NoResponseException.effectUnknown();
     }
-    Optional<StoredAnswer> buffered =
+    Optional<StoredResponse> buffered =
         streamer.relay(
             mayHaveActed ? HeaderFields.withAddedHeader(head, "Justonce-Effect", "unknown") : head,
             response);
@@ -157,7 +157,7 @@ final class GatewayCall {
   }
 
   /** Completes the key even if the body is lost, as the status shows that the request has run. */
-  private Optional<StoredAnswer> storeAndRelay(KeyClaim claim, ServiceResponse response)
+  private Optional<StoredResponse> storeAndRelay(KeyClaim claim, ServiceResponse response)
       throws NoResponseException {
     boolean arrivedQuickly;
     try {
@@ -167,7 +167,7 @@ final class GatewayCall {
           complete(claim, bodyLostResponse(response, INCOMPLETE_BODY), Outcome.SERVICE_FAILED));
     }
     if (arrivedQuickly) {
-      Optional<StoredAnswer> buffered = response.readFully();
+      Optional<StoredResponse> buffered = response.readFully();
       if (buffered.isPresent()) {
         return Optional.of(
             complete(claim, streamer.caller().rewriteHeaders(buffered.get()), Outcome.FIRST));
@@ -197,7 +197,7 @@ final class GatewayCall {
    * @throws ProblemException when the caller must not get the rest
    */
   private void storeStreamed(
-      KeyClaim claim, ServiceResponse response, Optional<StoredAnswer> buffered) {
+      KeyClaim claim, ServiceResponse response, Optional<StoredResponse> buffered) {
     if (buffered.isEmpty()) {
       storeBodyLost(claim, bodyLostResponse(response, TOO_LARGE));
     } else {
@@ -206,7 +206,7 @@ final class GatewayCall {
   }
 
   /** Tolerates a store outage: no retry can get the body, so this caller must still receive it. */
-  private void storeBodyLost(KeyClaim claim, StoredAnswer problemResponse) {
+  private void storeBodyLost(KeyClaim claim, StoredResponse problemResponse) {
     try {
       storeAsOwner(claim, problemResponse);
     } catch (ProblemException e) {
@@ -216,7 +216,7 @@ final class GatewayCall {
     }
   }
 
-  private void storeAsOwner(KeyClaim claim, StoredAnswer response) {
+  private void storeAsOwner(KeyClaim claim, StoredResponse response) {
     holdsKey = false;
     if (heldKeys.complete(claim, withReplayableHeaders(response)).isPresent()) {
       throw new ProblemException(
@@ -224,9 +224,9 @@ final class GatewayCall {
     }
   }
 
-  private StoredAnswer complete(KeyClaim claim, StoredAnswer response, Outcome outcome) {
+  private StoredResponse complete(KeyClaim claim, StoredResponse response, Outcome outcome) {
     holdsKey = false;
-    Optional<StoredAnswer> successorResponse =
+    Optional<StoredResponse> successorResponse =
         heldKeys.complete(claim, withReplayableHeaders(response));
     if (successorResponse.isPresent()) {
       return replay(successorResponse.get());
@@ -235,18 +235,18 @@ final class GatewayCall {
     return response;
   }
 
-  private StoredAnswer withReplayableHeaders(StoredAnswer response) {
+  private StoredResponse withReplayableHeaders(StoredResponse response) {
     return HeaderFields.withHeaders(
         response,
         response.headers().stream()
-            .filter(header -> !header.name().equalsIgnoreCase(StoredAnswer.REPLAYED))
+            .filter(header -> !header.name().equalsIgnoreCase(StoredResponse.REPLAYED))
             .filter(
                 header -> route.replaysCookies() || !header.name().equalsIgnoreCase("Set-Cookie")));
   }
 
-  private StoredAnswer replay(StoredAnswer stored) {
+  private StoredResponse replay(StoredResponse stored) {
     count(Outcome.REPLAYED);
-    return HeaderFields.withAddedHeader(stored, StoredAnswer.REPLAYED, "true");
+    return HeaderFields.withAddedHeader(stored, StoredResponse.REPLAYED, "true");
   }
 
   private void count(Outcome outcome) {
@@ -254,8 +254,8 @@ final class GatewayCall {
   }
 
   /** Builds the problem response that replaces a lost body. It keeps {@code Location}. */
-  private StoredAnswer bodyLostResponse(ServiceResponse response, String reason) {
-    StoredAnswer head = streamer.caller().rewriteHeaders(response.head());
+  private StoredResponse bodyLostResponse(ServiceResponse response, String reason) {
+    StoredResponse head = streamer.caller().rewriteHeaders(response.head());
     Problem problem =
         Problem.of(
             GatewayProblem.SERVICE_ANSWER_LOST,
@@ -264,7 +264,7 @@ final class GatewayCall {
     List<Header> headers = new ArrayList<>(head.headers());
     headers.removeIf(header -> !header.name().matches("(?i)location|access-control-.*"));
     headers.add(new Header("Content-Type", Problem.MEDIA_TYPE));
-    return new StoredAnswer(
+    return new StoredResponse(
         problem.status(),
         headers,
         problem.withKeyAction(KeyAction.REUSE).toBytes(request.getContextPath()));

@@ -15,9 +15,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.justonce.http.KeyHeader;
 import org.justonce.http.RequestBody;
-import org.justonce.idempotency.KeyRules;
+import org.justonce.idempotency.admission.KeyRules;
 import org.justonce.idempotency.store.KeyClaim;
-import org.justonce.idempotency.store.StoredAnswer;
+import org.justonce.idempotency.store.StoredResponse;
 import org.justonce.node.http.ProblemResponse;
 import org.justonce.node.transfer.ConnectionAborter;
 import org.justonce.node.transfer.Transfer;
@@ -66,7 +66,8 @@ public class GatewayServlet extends HttpServlet {
       outbound.requireOn(GatewayProblem.SERVICE_UNREACHABLE);
       if (requests.remainingForwards().filter(remaining -> remaining == 0).isPresent()) {
         callerResponse.write(
-            new StoredAnswer(204, List.of(new StoredAnswer.Header("Allow", METHODS)), new byte[0]));
+            new StoredResponse(
+                204, List.of(new StoredResponse.Header("Allow", METHODS)), new byte[0]));
       } else if (crossOrigin.isPreflight()) {
         callerResponse.write(
             crossOrigin.preflightResponse(
@@ -91,7 +92,7 @@ public class GatewayServlet extends HttpServlet {
     }
   }
 
-  private static StoredAnswer preflight(
+  private static StoredResponse preflight(
       UpstreamService service, ServiceRequestFactory requests, HttpServletRequest request) {
     UpstreamService.Permit permit = service.acquirePermit(Caller.anonymousShare(request));
     try (permit;
@@ -104,7 +105,7 @@ public class GatewayServlet extends HttpServlet {
   }
 
   /** Returns the response to write, or empty if it has already been sent. */
-  private Optional<StoredAnswer> serve(
+  private Optional<StoredResponse> serve(
       UpstreamService service,
       ServiceRequestFactory requests,
       HttpServletRequest request,

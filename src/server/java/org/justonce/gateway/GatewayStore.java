@@ -3,11 +3,11 @@ package org.justonce.gateway;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import org.justonce.idempotency.key.RecordId;
+import org.justonce.idempotency.RecordId;
 import org.justonce.idempotency.store.IdempotencyStore;
 import org.justonce.idempotency.store.IdempotencyStore.ClaimResult;
 import org.justonce.idempotency.store.KeyClaim;
-import org.justonce.idempotency.store.StoredAnswer;
+import org.justonce.idempotency.store.StoredResponse;
 
 /**
  * Stores the gateway's leased idempotency keys and their responses. The states are those of {@link
@@ -29,7 +29,7 @@ interface GatewayStore extends AutoCloseable {
   Optional<ClaimResult.Completed> find(RecordId key);
 
   /** Stores the response, or returns false if another claim holds or has completed the key. */
-  boolean complete(KeyClaim claim, StoredAnswer response);
+  boolean complete(KeyClaim claim, StoredResponse response);
 
   /** Frees the key for any request, if the claim still holds it. */
   void release(KeyClaim claim);

@@ -6,8 +6,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.justonce.idempotency.store.StoredAnswer;
-import org.justonce.idempotency.store.StoredAnswer.Header;
+import org.justonce.idempotency.store.StoredResponse;
+import org.justonce.idempotency.store.StoredResponse.Header;
 
 /** Header operations shared by requests and responses. Source: RFC 9110, sections 5.1 and 7.6. */
 final class HeaderFields {
@@ -52,13 +52,13 @@ final class HeaderFields {
     return headers.stream().anyMatch(header -> header.name().equalsIgnoreCase(name));
   }
 
-  static StoredAnswer withAddedHeader(StoredAnswer response, String name, String value) {
+  static StoredResponse withAddedHeader(StoredResponse response, String name, String value) {
     return withHeaders(
         response, Stream.concat(response.headers().stream(), Stream.of(new Header(name, value))));
   }
 
   /** Returns a copy of the response with all headers replaced. */
-  static StoredAnswer withHeaders(StoredAnswer response, Stream<Header> headers) {
-    return new StoredAnswer(response.status(), headers.toList(), response.body());
+  static StoredResponse withHeaders(StoredResponse response, Stream<Header> headers) {
+    return new StoredResponse(response.status(), headers.toList(), response.body());
   }
 }

@@ -10,10 +10,10 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.justonce.idempotency.IdempotencyProblem;
-import org.justonce.idempotency.key.RecordId;
+import org.justonce.idempotency.RecordId;
 import org.justonce.idempotency.store.IdempotencyStore.ClaimResult;
 import org.justonce.idempotency.store.KeyClaim;
-import org.justonce.idempotency.store.StoredAnswer;
+import org.justonce.idempotency.store.StoredResponse;
 import org.justonce.log.Log;
 import org.justonce.log.Outage;
 import org.justonce.platform.ProblemException;
@@ -33,7 +33,8 @@ final class HeldKeys {
 
   private final GatewayStore store;
   private final ConcurrentMap<RecordId, KeyClaim> heldClaims = new ConcurrentHashMap<>();
-  private final ConcurrentMap<KeyClaim, StoredAnswer> pendingResponses = new ConcurrentHashMap<>();
+  private final ConcurrentMap<KeyClaim, StoredResponse> pendingResponses =
+      new ConcurrentHashMap<>();
   private final Set<KeyClaim> pendingReleases = ConcurrentHashMap.newKeySet();
 
   private final Outage outage = new Outage("The gateway's store");
@@ -87,7 +88,7 @@ final class HeldKeys {
    * @throws ProblemException 503 {@code answer-not-stored}; 409 {@code
    *     idempotency-request-in-progress} when another request has taken the key over
    */
-  Optional<StoredAnswer> complete(KeyClaim claim, StoredAnswer response) {
+  Optional<StoredResponse> complete(KeyClaim claim, StoredResponse response) {
     boolean stored;
     try {
       stored = store.complete(claim, response);
@@ -101,7 +102,7 @@ final class HeldKeys {
     return stored ? Optional.empty() : Optional.of(successorResponse(claim));
   }
 
-  private StoredAnswer successorResponse(KeyClaim claim) {
+  private StoredResponse successorResponse(KeyClaim claim) {
     Optional<ClaimResult.Completed> found = Optional.empty();
     try {
       found = store.find(claim.id());
@@ -110,7 +111,7 @@ final class HeldKeys {
     }
     return found
         .filter(completed -> claim.fingerprint().values().contains(completed.fingerprint().value()))
-        .map(ClaimResult.Completed::answer)
+        .map(ClaimResult.Completed::response)
         .orElseThrow(
             () ->
                 new ProblemException(

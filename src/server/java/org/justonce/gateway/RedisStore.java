@@ -10,11 +10,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.justonce.gateway.RedisDurability.Write;
 import org.justonce.idempotency.DownstreamKey;
+import org.justonce.idempotency.RecordId;
 import org.justonce.idempotency.key.Fingerprint;
-import org.justonce.idempotency.key.RecordId;
 import org.justonce.idempotency.store.IdempotencyStore.ClaimResult;
 import org.justonce.idempotency.store.KeyClaim;
-import org.justonce.idempotency.store.StoredAnswer;
+import org.justonce.idempotency.store.StoredResponse;
 
 /**
  * Stores the gateway's idempotency records in Redis. Each idempotency key has up to three expiring
@@ -175,7 +175,7 @@ final class RedisStore implements GatewayStore {
   }
 
   @Override
-  public boolean complete(KeyClaim claim, StoredAnswer response) {
+  public boolean complete(KeyClaim claim, StoredResponse response) {
     List<?> result =
         run(
             COMPLETE,
@@ -228,9 +228,9 @@ final class RedisStore implements GatewayStore {
   private static ClaimResult.Completed completed(List<?> result) {
     return new ClaimResult.Completed(
         new Fingerprint(text(result, 1)),
-        new StoredAnswer(
+        new StoredResponse(
             Integer.parseInt(text(result, 2)),
-            StoredAnswer.headersFromText(text(result, 3)),
+            StoredResponse.headersFromText(text(result, 3)),
             (byte[]) result.get(4)),
         Duration.ofMillis((Long) result.get(5)));
   }

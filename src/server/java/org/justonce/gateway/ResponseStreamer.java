@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.justonce.gateway.RouteMetrics.Outcome;
 import org.justonce.http.KeyHeader;
-import org.justonce.idempotency.store.StoredAnswer;
+import org.justonce.idempotency.store.StoredResponse;
 
 /**
  * Relays a service's response to one caller. A small, quick response is buffered and returned, so
@@ -33,9 +33,9 @@ record ResponseStreamer(
    * @throws ProblemException 502, 504; 503 {@code overloaded}; 503 {@code effect-unknown} if a
    *     retry could act twice
    */
-  Optional<StoredAnswer> forward(ServiceRequest request) {
+  Optional<StoredResponse> forward(ServiceRequest request) {
     try (ServiceResponse response = service.send(request)) {
-      Optional<StoredAnswer> buffered = relay(caller.rewriteHeaders(response.head()), response);
+      Optional<StoredResponse> buffered = relay(caller.rewriteHeaders(response.head()), response);
       service.metrics().count(Outcome.UNKEYED);
       return buffered;
     } catch (NoResponseException e) {
@@ -44,10 +44,10 @@ record ResponseStreamer(
   }
 
   /** Buffers or streams the body. Only read-only requests fail for lack of a stream permit. */
-  Optional<StoredAnswer> relay(StoredAnswer head, ServiceResponse response)
+  Optional<StoredResponse> relay(StoredResponse head, ServiceResponse response)
       throws NoResponseException {
     if (response.fitsInBuffer() || !trySwitchToStream(response)) {
-      Optional<StoredAnswer> buffered =
+      Optional<StoredResponse> buffered =
           response.arrivesWithin(WAIT_FOR_BODY) ? response.readFully() : Optional.empty();
       if (buffered.isPresent()) {
         return Optional.of(HeaderFields.withHeaders(buffered.get(), head.headers().stream()));
@@ -72,7 +72,7 @@ record ResponseStreamer(
    *
    * @param beforeEnd see {@link CallerResponse#stream}
    */
-  void stream(ServiceResponse response, Consumer<Optional<StoredAnswer>> beforeEnd)
+  void stream(ServiceResponse response, Consumer<Optional<StoredResponse>> beforeEnd)
       throws NoResponseException {
     trySwitchToStream(response);
     caller.stream(caller.rewriteHeaders(response.head()), response, beforeEnd);

@@ -16,8 +16,8 @@ import org.apache.hc.client5.http.classic.methods.HttpUriRequestBase;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.justonce.gateway.NoResponseException.Kind;
 import org.justonce.http.KeyHeader;
-import org.justonce.idempotency.store.StoredAnswer;
-import org.justonce.idempotency.store.StoredAnswer.Header;
+import org.justonce.idempotency.store.StoredResponse;
+import org.justonce.idempotency.store.StoredResponse.Header;
 import org.justonce.log.Log;
 
 /** An upstream response whose headers have arrived. Reading buffers the body up to a limit. */
@@ -29,7 +29,7 @@ final class ServiceResponse implements AutoCloseable {
   private final ClassicHttpResponse response;
   private final ScheduledFuture<?> timeoutTask;
   private final int maxBytes;
-  private final StoredAnswer head;
+  private final StoredResponse head;
   private final TimedBody body;
   private final ByteArrayOutputStream bufferedBody = new ByteArrayOutputStream();
   private final byte[] chunk;
@@ -52,7 +52,7 @@ final class ServiceResponse implements AutoCloseable {
         new byte[contentLength() < 0 ? CHUNK_BYTES : (int) Math.min(contentLength(), CHUNK_BYTES)];
     this.hasEnded = contentLength() == 0;
     this.head =
-        new StoredAnswer(
+        new StoredResponse(
             response.getCode(),
             Stream.of(response.getHeaders())
                 .map(
@@ -62,7 +62,7 @@ final class ServiceResponse implements AutoCloseable {
   }
 
   /** The status and headers, with an empty body. */
-  StoredAnswer head() {
+  StoredResponse head() {
     return head;
   }
 
@@ -100,16 +100,16 @@ final class ServiceResponse implements AutoCloseable {
   }
 
   /** Reads the rest of the body. Returns empty if the body exceeds the limit. */
-  Optional<StoredAnswer> readFully() throws NoResponseException {
+  Optional<StoredResponse> readFully() throws NoResponseException {
     while (isBuffering()) {
       read(0);
     }
     return bufferedResponse();
   }
 
-  private Optional<StoredAnswer> bufferedResponse() {
+  private Optional<StoredResponse> bufferedResponse() {
     return bufferedBody.size() <= maxBytes
-        ? Optional.of(new StoredAnswer(head.status(), head.headers(), bufferedBody.toByteArray()))
+        ? Optional.of(new StoredResponse(head.status(), head.headers(), bufferedBody.toByteArray()))
         : Optional.empty();
   }
 
@@ -120,7 +120,7 @@ final class ServiceResponse implements AutoCloseable {
    *     or exceeds the limit, before the caller receives that chunk
    * @throws IOException when the caller is gone
    */
-  void copyTo(OutputStream caller, Consumer<Optional<StoredAnswer>> beforeEnd)
+  void copyTo(OutputStream caller, Consumer<Optional<StoredResponse>> beforeEnd)
       throws NoResponseException, IOException {
     bufferedBody.writeTo(caller);
     while (!hasEnded) {

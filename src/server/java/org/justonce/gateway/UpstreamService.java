@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.justonce.idempotency.IdempotencyProblem;
-import org.justonce.idempotency.store.StoredAnswer;
+import org.justonce.idempotency.store.StoredResponse;
 import org.justonce.log.Log;
 import org.justonce.platform.ProblemException;
 import org.justonce.throttle.FairQueue;
@@ -121,7 +121,7 @@ final class UpstreamService implements AutoCloseable {
   }
 
   /** Asks the service to authenticate a caller. A response body that is too large is dropped. */
-  StoredAnswer sendLoginCheck(URI authUrl, ServiceRequest request) throws NoResponseException {
+  StoredResponse sendLoginCheck(URI authUrl, ServiceRequest request) throws NoResponseException {
     try (ServiceResponse response = client.send(authUrl, request)) {
       return response.readFully().orElse(response.head());
     }

@@ -89,13 +89,14 @@ public class OrderService {
 
   /**
    * As {@link #place}, for a caller whose transaction reads no order, stock or event afterwards.
-   * The store may then delay its writes until the end of the transaction, and lock the products
-   * only there. If they have changed meanwhile, the database rejects the writes, and the caller
-   * must {@link #place} the order in a new transaction.
+   * For a keyed request on PostgreSQL, the order is usually not written when this returns: its SQL
+   * waits in {@code PostponedChanges}, and {@code KeyedRequest.complete} sends it with the stored
+   * response. The products are locked only then. If they have changed meanwhile, the database
+   * rejects the writes, and the caller must {@link #place} the order in a new transaction.
    */
-  public PlaceResult placeLast(String tenant, PlaceOrder command) {
+  public PlaceResult placeWithPostponedWrites(String tenant, PlaceOrder command) {
     boolean isOptimistic = orders.postponesReservations(command.lines().size());
-    return store(placement.prepare(tenant, command, isOptimistic), orders::addLast);
+    return store(placement.prepare(tenant, command, isOptimistic), orders::addPostponed);
   }
 
   private PlaceResult store(OrderPlacement.Draft draft, Consumer<OrderStore.NewOrder> store) {

@@ -184,17 +184,20 @@ public record OrderStore(
   }
 
   /**
-   * As {@link #add}, but the writes may wait for the transaction's last round trip. The caller must
-   * not read the order, its stock or its events afterwards.
+   * As {@link #add}, but leaves the writes with {@link PostponedChanges}, which a keyed request
+   * sends with its stored response. The caller must not read the order, its stock or its events
+   * afterwards.
    */
-  void addLast(NewOrder order) {
+  void addPostponed(NewOrder order) {
     List<SqlChange> statements = statements(order);
     int firstPostponed = Math.max(0, statements.size() - STATEMENTS_PER_ROUND_TRIP);
     write(statements.subList(0, firstPostponed));
     postponed.postpone(statements.subList(firstPostponed, statements.size()));
   }
 
-  /** Whether {@link #addLast} would postpone all reservations of an order with so many lines. */
+  /**
+   * Whether {@link #addPostponed} would postpone all reservations of an order with so many lines.
+   */
   boolean postponesReservations(int lineCount) {
     return 2 * lineCount <= STATEMENTS_PER_ROUND_TRIP && postponed.isExpected();
   }

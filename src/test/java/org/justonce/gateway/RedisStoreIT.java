@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.justonce.idempotency.DownstreamKey;
+import org.justonce.idempotency.RecordId;
 import org.justonce.idempotency.key.Fingerprint;
-import org.justonce.idempotency.key.RecordId;
 import org.justonce.idempotency.store.IdempotencyStore.ClaimResult;
 import org.justonce.it.rig.RedisProcess;
 
@@ -63,7 +63,7 @@ class RedisStoreIT extends GatewayStoreContract {
     try (GatewayStore store = open(ONE_HOUR)) {
       ClaimResult.Completed replay = (ClaimResult.Completed) store.claim(claim(key, HASHES));
       assertThat(replay.fingerprint()).isEqualTo(new Fingerprint(hash));
-      assertThat(replay.answer().body()).asString(UTF_8).isEqualTo("done");
+      assertThat(replay.response().body()).asString(UTF_8).isEqualTo("done");
     }
   }
 

@@ -6,10 +6,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import org.justonce.idempotency.key.Fingerprint;
-import org.justonce.idempotency.key.RecordId;
 import org.justonce.idempotency.store.IdempotencyStore;
 import org.justonce.idempotency.store.KeyClaim;
-import org.justonce.idempotency.store.StoredAnswer;
+import org.justonce.idempotency.store.StoredResponse;
 
 /** Opens the store of records, which nobody outside its package knows, to in-container tests. */
 @ApplicationScoped
@@ -27,7 +26,7 @@ public class RecordedCalls {
   /** Records an answer. */
   public void complete(String key, String body) {
     store.complete(
-        claimOf(key), new StoredAnswer(200, List.of(), body.getBytes(StandardCharsets.UTF_8)));
+        claimOf(key), new StoredResponse(200, List.of(), body.getBytes(StandardCharsets.UTF_8)));
   }
 
   private static KeyClaim claimOf(String key) {

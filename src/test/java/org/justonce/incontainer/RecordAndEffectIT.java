@@ -101,7 +101,7 @@ class RecordAndEffectIT {
     Callable<PlaceResult> call =
         () -> {
           assertThat(calls.claim(key)).isEqualTo("Claimed");
-          PlaceResult result = orders.placeLast("acme", command(1));
+          PlaceResult result = orders.placeWithPostponedWrites("acme", command(1));
           calls.complete(key, "{}");
           return result;
         };
@@ -118,7 +118,7 @@ class RecordAndEffectIT {
     bench.commit(
         () -> {
           calls.claim(key);
-          return orders.placeLast("acme", command(1));
+          return orders.placeWithPostponedWrites("acme", command(1));
         });
     assertOneOrder();
   }

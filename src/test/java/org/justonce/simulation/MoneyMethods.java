@@ -65,7 +65,7 @@ final class MoneyMethods {
           // Only services call this store, and the simulation covers those services.
           "AuthorizationStore",
           // This does the same as OrderService.place, in fewer round trips.
-          "OrderService.placeLast");
+          "OrderService.placeWithPostponedWrites");
 
   /** The classes that only services call. The simulation covers them through those services. */
   static final Set<String> BEHIND_SERVICES =

@@ -58,7 +58,7 @@ class TransactionalBeansTest {
                 type.getMethodCallsFromSelf().stream()
                     .anyMatch(call -> call.getTargetOwner().isEquivalentTo(UserTransaction.class)))
         .extracting(JavaClass::getSimpleName)
-        .as("ProtectedCallGuard has the finally block of CallTransaction")
-        .containsExactlyInAnyOrder("CallTransaction", "JtaTransactions");
+        .as("IdempotencyServletFilter has the finally block of KeyedRequest")
+        .containsExactlyInAnyOrder("KeyedRequest", "JtaTransactions");
   }
 }

@@ -13,11 +13,11 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.justonce.dialect.Claim;
 import org.justonce.idempotency.IdempotencyRecord;
-import org.justonce.idempotency.key.RecordId;
+import org.justonce.idempotency.RecordId;
 import org.justonce.idempotency.store.RecordRows;
 import org.justonce.idempotency.store.RunningKey;
 import org.justonce.idempotency.store.RunningKeys;
-import org.justonce.idempotency.store.StoredAnswer;
+import org.justonce.idempotency.store.StoredResponse;
 import org.justonce.idempotency.store.Tombstones;
 import org.justonce.sql.Database;
 import org.justonce.sql.LayersUnit;
@@ -174,9 +174,9 @@ public class IdempotencyRecords {
   @Transactional
   public Optional<String> location(RecordId id) {
     return RecordRows.headers(database, id).stream()
-        .flatMap(headers -> StoredAnswer.headersFromText(headers).stream())
+        .flatMap(headers -> StoredResponse.headersFromText(headers).stream())
         .filter(header -> header.name().equalsIgnoreCase(HttpHeaders.LOCATION))
-        .map(StoredAnswer.Header::value)
+        .map(StoredResponse.Header::value)
         .findFirst();
   }
 

@@ -5,7 +5,7 @@ import static org.justonce.text.SharedJson.JSON;
 import jakarta.json.JsonArray;
 import java.time.Instant;
 import java.util.Optional;
-import org.justonce.idempotency.key.RecordId;
+import org.justonce.idempotency.RecordId;
 import org.justonce.sql.StoredInstant;
 import org.justonce.text.OpaqueToken;
 

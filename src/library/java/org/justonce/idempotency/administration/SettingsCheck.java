@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.eclipse.microprofile.config.Config;
 import org.justonce.idempotency.admission.RateLimits;
-import org.justonce.idempotency.operation.ProtectedOperation;
+import org.justonce.idempotency.operation.OperationPolicy;
 
 /**
  * Keeps the application from starting with a setting of this layer that it cannot honour; the
@@ -53,9 +53,9 @@ public class SettingsCheck {
     names("stored-headers");
     require("key-required", List.of("true", "false")::contains, "true or false");
     require("reused-status", List.of("409", "422")::contains, "409 or 422");
-    seconds("retention", ProtectedOperation.SHORTEST_RETENTION, LONGEST_RETENTION);
-    seconds("tombstones", ProtectedOperation.SHORTEST_RETENTION, LONGEST_RETENTION);
-    seconds("lease", ProtectedOperation.SHORTEST_LEASE, LONGEST_LEASE);
+    seconds("retention", OperationPolicy.SHORTEST_RETENTION, LONGEST_RETENTION);
+    seconds("tombstones", OperationPolicy.SHORTEST_RETENTION, LONGEST_RETENTION);
+    seconds("lease", OperationPolicy.SHORTEST_LEASE, LONGEST_LEASE);
     duration("claim-wait", Duration.ofMillis(1), LONGEST_CLAIM_WAIT);
     duration("admission-wait", Duration.ZERO, LONGEST_WAIT);
     duration("max-wait", Duration.ZERO, LONGEST_WAIT);

@@ -2,7 +2,7 @@ package org.justonce.idempotency.administration;
 
 import java.time.Instant;
 import java.util.Optional;
-import org.justonce.idempotency.key.RecordId;
+import org.justonce.idempotency.RecordId;
 
 /**
  * What an operator may know of a record: never its answer, only how that looks from outside.

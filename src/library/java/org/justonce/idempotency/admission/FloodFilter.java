@@ -16,7 +16,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.justonce.idempotency.ProtectedRequest;
 
 /**
  * Delays the 503 responses of a tenant that floods the request queue by one second, without
@@ -31,7 +30,14 @@ public class FloodFilter implements Filter {
 
   private static final Duration DELAY = Duration.ofSeconds(1);
 
+  private static final String REJECTED_IN_FLOOD = FloodFilter.class.getName();
+
   private boolean delays;
+
+  /** Marks a request that is rejected for overload while its tenant sends far too many. */
+  static void delayResponseTo(ServletRequest request) {
+    request.setAttribute(REJECTED_IN_FLOOD, true);
+  }
 
   @Override
   public void init(FilterConfig config) {
@@ -80,7 +86,7 @@ public class FloodFilter implements Filter {
     @Override
     public ServletOutputStream getOutputStream() throws IOException {
       if (body == null
-          && ProtectedRequest.of(request).isRejectedInFlood
+          && request.getAttribute(REJECTED_IN_FLOOD) != null
           && request.isAsyncSupported()) {
         body = new BufferedBody();
       }

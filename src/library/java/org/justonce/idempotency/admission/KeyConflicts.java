@@ -7,8 +7,8 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.container.NodeSingleton;
 import org.justonce.idempotency.IdempotencyProblem;
 import org.justonce.idempotency.key.Fingerprint;
+import org.justonce.idempotency.operation.OperationPolicy;
 import org.justonce.idempotency.operation.OperationTimes;
-import org.justonce.idempotency.operation.ProtectedOperation;
 import org.justonce.idempotency.store.KeyClaim;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
@@ -52,7 +52,7 @@ public class KeyConflicts {
     return request.coversCredentials() ? taken() : reused();
   }
 
-  public ProblemException inProgress(ProtectedOperation operation, Duration elapsed) {
+  public ProblemException inProgress(OperationPolicy operation, Duration elapsed) {
     return new ProblemException(
         Problem.of(
                 IdempotencyProblem.REQUEST_IN_PROGRESS,

@@ -3,7 +3,7 @@ package org.justonce.idempotency.admission;
 import java.util.Optional;
 import java.util.Set;
 import org.justonce.idempotency.IdempotencyProblem;
-import org.justonce.idempotency.key.RecordId;
+import org.justonce.idempotency.RecordId;
 import org.justonce.idempotency.store.KeyClaim;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.ProblemType;

@@ -4,7 +4,6 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
-import org.justonce.idempotency.ProtectedRequest;
 import org.justonce.idempotency.store.RunningKeys;
 import org.justonce.throttle.FairQueue;
 
@@ -14,6 +13,7 @@ import org.justonce.throttle.FairQueue;
  */
 public final class Patience implements AutoCloseable {
 
+  private static final String WAITED_SECONDS = Patience.class.getName();
   private static final long FIRST_PAUSE_NANOS = Duration.ofMillis(50).toNanos();
   private static final long LONGEST_PAUSE_NANOS = Duration.ofMillis(500).toNanos();
 
@@ -33,7 +33,9 @@ public final class Patience implements AutoCloseable {
 
   /** For how many seconds the request has been made to wait at most, if it has waited at all. */
   public static OptionalInt waitedSeconds(HttpServletRequest request) {
-    return ProtectedRequest.of(request).waitedSeconds;
+    return request.getAttribute(WAITED_SECONDS) instanceof Integer limit
+        ? OptionalInt.of(limit)
+        : OptionalInt.empty();
   }
 
   /** Waits until the call on this node has ended; false when the patience is over before. */
@@ -80,7 +82,7 @@ public final class Patience implements AutoCloseable {
       return false;
     }
     deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
-    ProtectedRequest.of(request).waitedSeconds = OptionalInt.of(seconds);
+    request.setAttribute(WAITED_SECONDS, seconds);
     return true;
   }
 

@@ -10,7 +10,6 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.container.NodeSingleton;
 import org.justonce.idempotency.IdempotencyProblem;
 import org.justonce.idempotency.Idempotent;
-import org.justonce.idempotency.ProtectedRequest;
 import org.justonce.platform.CallerTenant;
 import org.justonce.platform.ProblemException;
 import org.justonce.throttle.FairQueue;
@@ -21,7 +20,7 @@ import org.justonce.throttle.FairQueue;
  * than hold a connection, and unprotected ones have permits of their own.
  */
 @NodeSingleton
-public class Permits {
+class Permits {
 
   private final Duration admissionWait;
   private final FairQueue.Lane inTransaction;
@@ -50,7 +49,7 @@ public class Permits {
    * Empty when none was free in time, or when the queue is full: each in it occupies a thread of
    * the server. For leased operations, which last, the queue is as long as there are permits.
    */
-  public Optional<FairQueue.Permit> take(Idempotent.Hold hold, String tenant, Set<String> rows) {
+  Optional<FairQueue.Permit> take(Idempotent.Hold hold, String tenant, Set<String> rows) {
     return take(hold == Idempotent.Hold.LEASED ? leased : inTransaction, tenant, rows);
   }
 
@@ -71,16 +70,18 @@ public class Permits {
   }
 
   /** The 503 for a request that got no permit. {@link FloodFilter} delays that of a flood. */
-  public ProblemException rejection(HttpServletRequest request) {
+  ProblemException rejection(HttpServletRequest request) {
     boolean isFlooding = isFlooding(tenantOf(request));
-    ProtectedRequest.of(request).isRejectedInFlood = isFlooding;
+    if (isFlooding) {
+      FloodFilter.delayResponseTo(request);
+    }
     return new ProblemException(
         IdempotencyProblem.OVERLOADED,
         isFlooding ? "Too many of your requests are waiting." : "Too many requests are running.");
   }
 
   /** Whose share a request takes. Callers that nobody knows have one together, with no name. */
-  public static String tenantOf(HttpServletRequest request) {
+  static String tenantOf(HttpServletRequest request) {
     try {
       return CallerTenant.keyScope(request);
     } catch (ProblemException e) {

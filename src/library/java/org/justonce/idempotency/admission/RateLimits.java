@@ -52,7 +52,7 @@ public class RateLimits {
    *
    * @throws ProblemException 429 {@code rate-limited}; the request does not count then
    */
-  public void acquire(String tenant, long nowNanos) {
+  void acquire(String tenant, long nowNanos) {
     Integer limit = limitsByTenant.getOrDefault(tenant, limitsByTenant.get(DEFAULT_TENANT));
     if (limit != null) {
       fullAtNanosByTenant

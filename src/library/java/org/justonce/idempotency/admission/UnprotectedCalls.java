@@ -2,9 +2,9 @@ package org.justonce.idempotency.admission;
 
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
+import java.util.Optional;
 import org.justonce.container.NodeSingleton;
-import org.justonce.idempotency.ApiOutcome;
-import org.justonce.idempotency.ProtectedRequest;
+import org.justonce.idempotency.operation.ApiOutcome;
 import org.justonce.metrics.Outcomes;
 import org.justonce.throttle.FairQueue;
 
@@ -15,6 +15,8 @@ import org.justonce.throttle.FairQueue;
  */
 @NodeSingleton
 public class UnprotectedCalls {
+
+  private static final String PERMIT = UnprotectedCalls.class.getName();
 
   private final Permits permits;
   private final Outcomes outcomeCounters;
@@ -40,28 +42,27 @@ public class UnprotectedCalls {
 
   /** As {@link #begin}, for optional work. Returns false if the request gets no permit. */
   public boolean tryBegin(HttpServletRequest request) {
-    ProtectedRequest state = ProtectedRequest.of(request);
     String tenant = Permits.tenantOf(request);
-    if (state.unprotectedPermit != null || tenant.isEmpty()) {
+    if (request.getAttribute(PERMIT) != null || tenant.isEmpty()) {
       return true;
     }
-    state.unprotectedPermit = permits.takeUnprotected(tenant).orElse(null);
-    return state.unprotectedPermit != null;
+    Optional<FairQueue.Permit> permit = permits.takeUnprotected(tenant);
+    permit.ifPresent(taken -> request.setAttribute(PERMIT, taken));
+    return permit.isPresent();
   }
 
   /** Releases the request's permit, if it has one. */
   public void end(HttpServletRequest request) {
-    ProtectedRequest state = ProtectedRequest.of(request);
-    FairQueue.Permit permit = state.unprotectedPermit;
-    if (permit != null) {
-      state.unprotectedPermit = null;
+    if (request.getAttribute(PERMIT) instanceof FairQueue.Permit permit) {
+      request.removeAttribute(PERMIT);
       permit.close();
     }
   }
 
   /** Returns an action that releases the request's present permit. Any thread may run it. */
   public Runnable releaseAction(HttpServletRequest request) {
-    FairQueue.Permit permit = ProtectedRequest.of(request).unprotectedPermit;
-    return permit == null ? () -> {} : permit::close;
+    return request.getAttribute(PERMIT) instanceof FairQueue.Permit permit
+        ? permit::close
+        : () -> {};
   }
 }

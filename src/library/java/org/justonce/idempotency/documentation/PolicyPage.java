@@ -13,16 +13,16 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.justonce.http.KeyHeader;
 import org.justonce.http.RequestBody;
-import org.justonce.idempotency.AnswerRecorder;
 import org.justonce.idempotency.Idempotent;
-import org.justonce.idempotency.ProtectedCalls;
+import org.justonce.idempotency.ResponseRecorder;
 import org.justonce.idempotency.admission.KeyConflicts;
 import org.justonce.idempotency.admission.WaitingCallers;
-import org.justonce.idempotency.operation.ProtectedOperation;
-import org.justonce.idempotency.operation.ProtectedOperationCheck;
-import org.justonce.idempotency.operation.ProtectedOperations;
-import org.justonce.idempotency.response.StoredHeaders;
-import org.justonce.idempotency.store.StoredAnswer;
+import org.justonce.idempotency.operation.OperationPolicies;
+import org.justonce.idempotency.operation.OperationPolicy;
+import org.justonce.idempotency.operation.OperationScanner;
+import org.justonce.idempotency.store.StoredHeaders;
+import org.justonce.idempotency.store.StoredResponse;
+import org.justonce.idempotency.store.StoredStatus;
 import org.justonce.idempotency.store.Tombstones;
 import org.justonce.problem.HtmlPage;
 
@@ -38,13 +38,13 @@ public class PolicyPage extends HttpServlet {
 
   private static final long serialVersionUID = 1L;
 
-  @Inject private transient ProtectedOperationCheck found;
-  @Inject private transient ProtectedOperations operations;
+  @Inject private transient OperationScanner found;
+  @Inject private transient OperationPolicies operations;
   @Inject private transient KeyConflicts conflicts;
   @Inject private transient StoredHeaders storedHeaders;
   @Inject private transient KeyHeader keyHeader;
   @Inject private transient WaitingCallers waiting;
-  @Inject private transient AnswerRecorder recorder;
+  @Inject private transient ResponseRecorder recorder;
   @Inject private transient Tombstones tombstones;
   @Inject private transient RequestBody requestBody;
 
@@ -92,7 +92,7 @@ public class PolicyPage extends HttpServlet {
     return rows;
   }
 
-  private String describe(ProtectedOperation operation) {
+  private String describe(OperationPolicy operation) {
     String held =
         operation.hold() == Idempotent.Hold.LEASED
             ? "the key is leased for " + operations.lease(operation) + " while the operation runs"
@@ -109,15 +109,12 @@ public class PolicyPage extends HttpServlet {
     rows.put(
         "Stored and replayed",
         "every answer with a status below 500, except "
-            + ProtectedCalls.NOT_STORED.stream()
-                .sorted()
-                .map(String::valueOf)
-                .collect(joining(", "))
+            + StoredStatus.NOT_STORED.stream().sorted().map(String::valueOf).collect(joining(", "))
             + " (an application with the library also stores these if the operation has written)"
             + "; with its body and the headers "
             + String.join(", ", storedHeaders.names())
             + "; a replay has the header "
-            + StoredAnswer.REPLAYED
+            + StoredResponse.REPLAYED
             + ": true");
     rows.put(
         "Secrets",

@@ -49,7 +49,7 @@ final class InheritedOperations {
             || hasIdempotent(declaration.getDeclaringClass());
     return wantsProtection
         && !(hasIdempotent(method) && hasIdempotent(declaration))
-        && !KeyHeader.isSafe(ProtectedOperationCheck.httpMethod(declaration).orElseThrow());
+        && !KeyHeader.isSafe(OperationScanner.httpMethod(declaration).orElseThrow());
   }
 
   /** The nearest declaration of the method that has an HTTP method. */
@@ -60,7 +60,7 @@ final class InheritedOperations {
         .filter(
             candidate ->
                 List.of(candidate.getParameterTypes()).equals(List.of(method.getParameterTypes())))
-        .filter(candidate -> ProtectedOperationCheck.httpMethod(candidate).isPresent())
+        .filter(candidate -> OperationScanner.httpMethod(candidate).isPresent())
         .findFirst();
   }
 

@@ -10,8 +10,7 @@ import java.util.function.Consumer;
 import org.eclipse.microprofile.metrics.Metadata;
 import org.eclipse.microprofile.metrics.Tag;
 import org.justonce.container.NodeSingleton;
-import org.justonce.idempotency.ProtectedRequest;
-import org.justonce.idempotency.store.StoredAnswer;
+import org.justonce.idempotency.store.StoredResponse;
 import org.justonce.metrics.Meters;
 
 /**
@@ -36,13 +35,13 @@ public class OperationTimer {
 
   /** Notes the end of a request; one that was routed to no protected operation is left out. */
   public void ended(HttpServletRequest request, HttpServletResponse response, Duration time) {
-    ProtectedOperation operation = ProtectedRequest.of(request).operation;
+    OperationPolicy operation = OperationPolicies.attachedTo(request).orElse(null);
     if (operation != null) {
       Kind kind =
           new Kind(
               operation.name(),
               response.getStatus() / 100,
-              response.getHeader(StoredAnswer.REPLAYED) != null);
+              response.getHeader(StoredResponse.REPLAYED) != null);
       timers.computeIfAbsent(kind, this::timer).accept(time);
     }
   }

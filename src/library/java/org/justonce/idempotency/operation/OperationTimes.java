@@ -19,7 +19,7 @@ public class OperationTimes {
   private final ConcurrentMap<String, Double> usualNanos = new ConcurrentHashMap<>();
 
   /** Notes how long a call that was answered has taken. */
-  public void took(ProtectedOperation operation, Duration time) {
+  public void took(OperationPolicy operation, Duration time) {
     usualNanos.merge(
         operation.name(),
         (double) time.toNanos(),
@@ -32,7 +32,7 @@ public class OperationTimes {
    *
    * @param elapsed how long it has been running; zero if that is not known
    */
-  public int secondsLeft(ProtectedOperation operation, Duration elapsed) {
+  public int secondsLeft(OperationPolicy operation, Duration elapsed) {
     Duration usual = Duration.ofNanos(usualNanos.getOrDefault(operation.name(), 0.0).longValue());
     Duration left = usual.compareTo(elapsed) > 0 ? usual.minus(elapsed) : usual;
     return Math.toIntExact(

@@ -1,2 +1,4 @@
-/** Finds the operations that have {@code @Idempotent}, with their settings and their timings. */
+/**
+ * Finds the operations that have {@code @Idempotent}, with their policies, timings and outcomes.
+ */
 package org.justonce.idempotency.operation;

@@ -7,7 +7,7 @@ import jakarta.ws.rs.ext.WriterInterceptorContext;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Set;
-import org.justonce.idempotency.store.StoredAnswer;
+import org.justonce.idempotency.store.StoredResponse;
 import org.justonce.log.Log;
 import org.justonce.platform.Problem;
 
@@ -19,22 +19,21 @@ import org.justonce.platform.Problem;
  * @param verbatim false if version 1.1.0 or earlier stored the response, before the outer filters
  *     and interceptors ran. Their changes are then kept, unless they replace the entity
  */
-@SuppressWarnings("ArrayRecordComponent")
-public // It is never compared, and its bytes are only read.
-record FinishedResponse(
+@SuppressWarnings("ArrayRecordComponent") // It is never compared, and its bytes are only read.
+public record FinishedResponse(
     int status, MultivaluedMap<String, Object> headers, byte[] body, boolean verbatim) {
 
   private static final Log LOG = Log.of(FinishedResponse.class);
 
-  public static FinishedResponse replaying(StoredAnswer stored, boolean verbatim) {
+  public static FinishedResponse replaying(StoredResponse stored, boolean verbatim) {
     return new FinishedResponse(
         stored.status(), stored.replay().getHeaders(), stored.body(), verbatim);
   }
 
   /** The response of an operation's second attempt, which nobody has got yet. */
-  public static FinishedResponse first(StoredAnswer stored) {
+  public static FinishedResponse first(StoredResponse stored) {
     FinishedResponse response = replaying(stored, true);
-    response.headers.remove(StoredAnswer.REPLAYED);
+    response.headers.remove(StoredResponse.REPLAYED);
     return response;
   }
 
@@ -49,7 +48,7 @@ record FinishedResponse(
       response.setStatus(status);
       response.setEntity(body.length == 0 ? null : body);
       restoreHeaders(response.getHeaders(), storedHeaderNames);
-    } else if (body.length > 0 && response.getHeaders().containsKey(StoredAnswer.REPLAYED)) {
+    } else if (body.length > 0 && response.getHeaders().containsKey(StoredResponse.REPLAYED)) {
       response.setEntity(body);
     }
   }

@@ -19,7 +19,7 @@ public final class GzipCoding {
 
   private GzipCoding() {}
 
-  public static boolean isDeclaredIn(MultivaluedMap<String, Object> headers) {
+  static boolean isDeclaredIn(MultivaluedMap<String, Object> headers) {
     return "gzip".equalsIgnoreCase(String.valueOf(headers.getFirst(HttpHeaders.CONTENT_ENCODING)));
   }
 

@@ -15,7 +15,7 @@ import java.util.List;
 public record OperationResponse(
     int status, List<String> headerNames, String contentEncoding, Object entity) {
 
-  public static OperationResponse of(ContainerResponseContext response) {
+  static OperationResponse of(ContainerResponseContext response) {
     return new OperationResponse(
         response.getStatus(),
         List.copyOf(response.getHeaders().keySet()),

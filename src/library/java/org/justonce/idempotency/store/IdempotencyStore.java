@@ -6,8 +6,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.justonce.idempotency.RecordId;
 import org.justonce.idempotency.key.Fingerprint;
-import org.justonce.idempotency.key.RecordId;
 
 /**
  * The records in the database of the effect, whose transaction they share, and their state machine:
@@ -38,7 +38,7 @@ public interface IdempotencyStore {
      *
      * @param remaining how long it still counts, as the database measured
      */
-    record Completed(Fingerprint fingerprint, StoredAnswer answer, Duration remaining)
+    record Completed(Fingerprint fingerprint, StoredResponse response, Duration remaining)
         implements ClaimResult {}
 
     /**
@@ -93,16 +93,18 @@ public interface IdempotencyStore {
   }
 
   /**
-   * Records the answer under the claim, and flushes all that the operation has changed.
+   * Stores the response under the claim, and writes all that the operation has changed or
+   * postponed.
    *
    * <p>Transaction: mandatory, the operation's; for a claim in the transaction the one of the
    * claim.
    *
    * @return whether the claim still held the key; if not, nothing was recorded and the transaction
    *     must be rolled back
+   * @throws PostponedWritesFailedException when the round trip with postponed writes fails
    * @throws PersistenceException when the store fails, or a change of the operation does
    */
-  boolean complete(KeyClaim claim, StoredAnswer answer);
+  boolean complete(KeyClaim claim, StoredResponse response);
 
   /**
    * Gives a key back without an answer; it is free for any request then.

@@ -15,11 +15,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.justonce.container.NodeSingleton;
-import org.justonce.container.StandaloneMode;
 import org.justonce.dialect.Claim;
 import org.justonce.dialect.SqlChange;
 import org.justonce.idempotency.IdempotencyRecord;
-import org.justonce.idempotency.key.RecordId;
+import org.justonce.idempotency.RecordId;
 import org.justonce.idempotency.store.IdempotencyStore.ClaimResult;
 import org.justonce.sql.Database;
 import org.justonce.sql.LayersUnit;
@@ -33,9 +32,8 @@ import org.justonce.sql.StoredInstant;
  * that names the claim's owner, so it needs no read before it, and changes nothing after a
  * takeover. Claims and renewals use JDBC, because they must not wait for locks.
  *
- * <p>{@link RecordRows} does the same by JDBC in other applications, whose persistence unit need
- * not list the entity, and in the two shortcuts of {@link #complete} and {@link
- * #finderWithoutTransaction}.
+ * <p>{@link RecordRows} does the same by JDBC where there is no {@link RecordMapping}, and in the
+ * two shortcuts of {@link #complete} and {@link #finderWithoutTransaction}.
  */
 @NodeSingleton
 public class JpaIdempotencyStore implements IdempotencyStore {
@@ -53,8 +51,8 @@ public class JpaIdempotencyStore implements IdempotencyStore {
   @Inject private Database database;
   @Inject private Tombstones tombstones;
 
-  /** Whether the persistence unit is Justonce's own, which maps the entity on EclipseLink. */
-  private boolean ownUnit;
+  /** Whether the persistence unit maps the entity on EclipseLink. */
+  private boolean isMapped;
 
   private Optional<PostponedChanges> postponed = Optional.empty();
   private Optional<DataSource> dataSource = Optional.empty();
@@ -64,19 +62,19 @@ public class JpaIdempotencyStore implements IdempotencyStore {
 
   /** Creates a store without the shortcuts, for use outside a container. */
   public JpaIdempotencyStore(
-      EntityManager entityManager, boolean ownUnit, Optional<Duration> tombstoneLifetime) {
+      EntityManager entityManager, boolean isMapped, Optional<Duration> tombstoneLifetime) {
     this.entityManager = entityManager;
-    this.ownUnit = ownUnit;
+    this.isMapped = isMapped;
     this.database = new Database(entityManager);
     this.tombstones = new Tombstones(database, tombstoneLifetime);
   }
 
   @Inject
   void configure(
-      Instance<StandaloneMode> own,
+      RecordMapping mapping,
       PostponedChanges changes,
       @LayersUnit Instance<DataSource> dataSources) {
-    ownUnit = !own.isUnsatisfied();
+    isMapped = mapping.isAvailable();
     postponed = Optional.of(changes);
     dataSource = dataSources.stream().findFirst();
   }
@@ -96,6 +94,7 @@ public class JpaIdempotencyStore implements IdempotencyStore {
         outcome = takeOver(existing.get(), record, claim, wait);
       }
       if (outcome == Claim.WON) {
+        // From here on the operation may postpone writes, because complete() will send them.
         postponed.ifPresent(PostponedChanges::expect);
         return tombstones.has(claim.id()) ? new ClaimResult.Expired() : new ClaimResult.Claimed();
       }
@@ -177,19 +176,19 @@ public class JpaIdempotencyStore implements IdempotencyStore {
   }
 
   /**
-   * Flushes the operation's changes first, so that they fail before the commit. If the operation
-   * has postponed writes, the record shares their round trip.
+   * Flushes the operation's changes first, so that they fail before the commit. The writes that the
+   * operation has postponed, such as a new order, run here, in one round trip with the record.
    */
   @Override
-  public boolean complete(KeyClaim claim, StoredAnswer response) {
+  public boolean complete(KeyClaim claim, StoredResponse response) {
     IdempotencyRecord record = IdempotencyRecord.claimedBy(claim);
     record.complete(response);
     entityManager.flush();
-    List<SqlChange> writes = postponed.map(PostponedChanges::take).orElse(List.of());
+    List<SqlChange> postponedWrites = postponed.map(PostponedChanges::take).orElse(List.of());
     boolean held =
-        (ownUnit && writes.isEmpty())
+        (isMapped && postponedWrites.isEmpty())
             ? update(record, claim)
-            : RecordRows.update(database, record, claim, writes);
+            : RecordRows.completeWithPostponedWrites(database, record, claim, postponedWrites);
     if (held) {
       tombstones.set(claim);
     }
@@ -243,7 +242,7 @@ public class JpaIdempotencyStore implements IdempotencyStore {
    * Returns a detached record, so that the next read sees what other transactions have committed.
    */
   private Optional<IdempotencyRecord> read(RecordId key) {
-    if (!ownUnit) {
+    if (!isMapped) {
       return RecordRows.read(database, key);
     }
     List<?> rows =
@@ -261,7 +260,7 @@ public class JpaIdempotencyStore implements IdempotencyStore {
 
   @Override
   public boolean release(KeyClaim claim) {
-    if (!ownUnit) {
+    if (!isMapped) {
       return RecordRows.delete(database, claim);
     }
     database.connect();

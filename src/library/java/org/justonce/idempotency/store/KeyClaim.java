@@ -1,8 +1,8 @@
 package org.justonce.idempotency.store;
 
 import java.time.Duration;
+import org.justonce.idempotency.RecordId;
 import org.justonce.idempotency.key.Fingerprint;
-import org.justonce.idempotency.key.RecordId;
 import org.justonce.log.Log;
 import org.justonce.sql.Identifiers;
 

@@ -10,7 +10,7 @@ import javax.sql.DataSource;
 import org.justonce.dialect.SqlChange;
 import org.justonce.dialect.SqlQuery;
 import org.justonce.idempotency.IdempotencyRecord;
-import org.justonce.idempotency.key.RecordId;
+import org.justonce.idempotency.RecordId;
 import org.justonce.sql.Database;
 
 /**
@@ -60,7 +60,7 @@ public final class RecordRows {
    * Stores the response, in one round trip with the business writes that were postponed for this
    * batch. Returns false if the request has lost its claim on the idempotency key.
    */
-  static boolean update(
+  static boolean completeWithPostponedWrites(
       Database database,
       IdempotencyRecord record,
       KeyClaim claim,
@@ -87,7 +87,7 @@ public final class RecordRows {
     try {
       return database.executeAndCountEach(changes)[position] == 1;
     } catch (PersistenceException e) {
-      throw postponedWrites.isEmpty() ? e : new OperationNotWrittenException(e);
+      throw postponedWrites.isEmpty() ? e : new PostponedWritesFailedException(e);
     }
   }
 

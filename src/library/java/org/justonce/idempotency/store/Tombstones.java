@@ -10,7 +10,7 @@ import org.justonce.dialect.PurgeRule;
 import org.justonce.dialect.SqlChange;
 import org.justonce.dialect.SqlQuery;
 import org.justonce.idempotency.DownstreamKey;
-import org.justonce.idempotency.key.RecordId;
+import org.justonce.idempotency.RecordId;
 import org.justonce.sql.Database;
 
 /**

@@ -1,5 +1,5 @@
 /**
- * Where keys are claimed and responses are stored: the records in the database, their leases, and
- * this node's caches of them.
+ * The SQL that claims a key and stores its response, the leases, and this node's caches of the
+ * records. It works in the transaction of a {@code KeyedRequest}.
  */
 package org.justonce.idempotency.store;

@@ -8,7 +8,7 @@ import jakarta.transaction.Status;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.TransactionalException;
 import java.lang.reflect.Method;
-import org.justonce.idempotency.HostRequest;
+import org.justonce.idempotency.KeyedRequest;
 import org.justonce.library.SessionBeans;
 import org.justonce.library.Warnings;
 
@@ -132,7 +132,10 @@ final class BeanCallTracker {
       }
       transactions.setRollbackOnly();
     } else {
-      HostRequest.keepWork(request, status, this::mayHaveWritten);
+      KeyedRequest.of(request)
+          .orElseThrow()
+          .response()
+          .keepWork(request, status, this::mayHaveWritten);
     }
   }
 

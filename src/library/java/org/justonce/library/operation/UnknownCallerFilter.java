@@ -13,10 +13,10 @@ import jakarta.ws.rs.ext.Provider;
 import java.lang.reflect.Parameter;
 import java.util.stream.Stream;
 import org.justonce.http.KeyHeader;
-import org.justonce.idempotency.AnswerRecorder;
 import org.justonce.idempotency.IdempotencyFilter;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.library.AnnotatedOperations;
+import org.justonce.idempotency.ResponseRecorder;
 import org.justonce.library.WebModuleSetup;
 import org.justonce.platform.CallerTenant;
 
@@ -46,7 +46,7 @@ public class UnknownCallerFilter implements ContainerRequestFilter {
       return;
     }
     if (!configuration.isRegistered(IdempotencyFilter.class)
-        || !configuration.isRegistered(AnswerRecorder.class)) {
+        || !configuration.isRegistered(ResponseRecorder.class)) {
       throw RejectionReason.NO_FILTER.reject(resource.getResourceMethod());
     }
     if (mayReadTheServletRequest(context)

@@ -67,7 +67,6 @@ final class FakeExchange {
     this.url = URI.create("http://justonce.example" + target);
     this.body = body.getBytes(UTF_8);
     requestHeaders.put("Idempotency-Key", key);
-    ProtectedRequest.of(servletRequest()).isGuarded = true;
   }
 
   FakeExchange from(String callerName) {

@@ -109,6 +109,19 @@ final class FakeJaxRsRuntime implements BeforeAllCallback, AfterAllCallback {
     }
 
     @Override
+    public StatusType getStatusInfo() {
+      return Status.fromStatusCode(status);
+    }
+
+    @Override
+    public MultivaluedMap<String, String> getStringHeaders() {
+      MultivaluedMap<String, String> strings = new MultivaluedHashMap<>();
+      headers.forEach(
+          (name, values) -> values.forEach(value -> strings.add(name, value.toString())));
+      return strings;
+    }
+
+    @Override
     public MultivaluedMap<String, Object> getMetadata() {
       return headers;
     }

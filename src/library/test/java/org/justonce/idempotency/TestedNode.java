@@ -30,6 +30,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.fixture.FakeTransactionRegistry;
@@ -38,12 +39,12 @@ import org.justonce.fixture.TestDatabase;
 import org.justonce.fixture.Transactions;
 import org.justonce.idempotency.administration.FailFastSettings;
 import org.justonce.idempotency.key.Fingerprint;
-import org.justonce.idempotency.key.RecordId;
+import org.justonce.idempotency.response.ResponseRewriting;
 import org.justonce.idempotency.store.IdempotencyStore;
 import org.justonce.idempotency.store.JpaIdempotencyStore;
-import org.justonce.idempotency.store.RecentAnswers;
+import org.justonce.idempotency.store.RecentResponses;
 import org.justonce.idempotency.store.RunningKeys;
-import org.justonce.idempotency.store.StoredAnswer;
+import org.justonce.idempotency.store.StoredResponse;
 import org.justonce.metrics.Outcome;
 import org.justonce.metrics.Outcomes;
 import org.justonce.platform.ProblemException;
@@ -68,18 +69,21 @@ final class TestedNode {
   private final EntityManager entityManager =
       threadBound(EntityManager.class, CURRENT_TRANSACTION::get);
   private final IdempotencyFilter filter;
-  private final AnswerRecorder recorder;
-  private final ProtectedCalls calls;
+  private final ResponseRecorder recorder;
 
   TestedNode(TestDatabase database) {
+    this(database, store -> store);
+  }
+
+  /** Creates a node whose store is wrapped, for example to make it fail. */
+  TestedNode(TestDatabase database, UnaryOperator<IdempotencyStore> wrapStore) {
     persistenceUnit = database.commit(EntityManager::getEntityManagerFactory);
     try {
-      provideStore(database);
+      provideStore(database, wrapStore);
       provideContainer();
       bean(FailFastSwitch.class).look();
       filter = bean(IdempotencyFilter.class);
-      recorder = bean(AnswerRecorder.class);
-      calls = bean(ProtectedCalls.class);
+      recorder = bean(ResponseRecorder.class);
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException("The idempotency layer cannot be wired.", e);
     }
@@ -99,7 +103,7 @@ final class TestedNode {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } finally {
-      calls.end(exchange.servletRequest());
+      KeyedRequest.of(exchange.servletRequest()).ifPresent(KeyedRequest::release);
       CURRENT_EXCHANGE.remove();
     }
   }
@@ -120,7 +124,7 @@ final class TestedNode {
 
   /** Cached responses expire only through this call. */
   void expireCache() {
-    cacheClockNanos.addAndGet(Duration.ofMillis(RecentAnswers.MAX_AGE_MS).toNanos());
+    cacheClockNanos.addAndGet(Duration.ofMillis(RecentResponses.MAX_AGE_MS).toNanos());
   }
 
   /** Rolls the calling thread's transaction back. */
@@ -146,25 +150,26 @@ final class TestedNode {
     entityManager.getTransaction().begin();
   }
 
-  private void provideStore(TestDatabase database) throws ReflectiveOperationException {
+  private void provideStore(TestDatabase database, UnaryOperator<IdempotencyStore> wrapStore)
+      throws ReflectiveOperationException {
     JpaIdempotencyStore store = new JpaIdempotencyStore(entityManager, true, Optional.empty());
     // With a data source, the store looks up a known key by JDBC, as it does in a server.
     set(
         store,
         JpaIdempotencyStore.class.getDeclaredField("dataSource"),
         Optional.of(database.dataSource()));
-    beans.put(IdempotencyStore.class, store);
+    beans.put(IdempotencyStore.class, wrapStore.apply(store));
     beans.put(Database.class, new Database(entityManager));
     beans.put(RunningKeys.class, new RunningKeys(Duration.ofMinutes(1)));
     beans.put(
-        RecentAnswers.class,
-        new RecentAnswers(1 << 20, cacheClockNanos::get) {
+        RecentResponses.class,
+        new RecentResponses(1 << 20, cacheClockNanos::get) {
           // Ignores the real time that has passed, so that a slow commit is cached too.
           @Override
           public void remember(
               RecordId key,
               Fingerprint fingerprint,
-              StoredAnswer response,
+              StoredResponse response,
               Duration remaining,
               Duration age) {
             super.remember(key, fingerprint, response, remaining, Duration.ZERO);
@@ -184,6 +189,14 @@ final class TestedNode {
         ResourceInfo.class,
         threadBound(ResourceInfo.class, () -> CURRENT_EXCHANGE.get().resourceInfo()));
     beans.put(Providers.class, Proxies.of(Providers.class, (proxy, method, arguments) -> null));
+    beans.put(
+        ResponseRewriting.class,
+        new ResponseRewriting() {
+          @Override
+          public boolean isPossible() {
+            return false;
+          }
+        });
     beans.put(Event.class, Transactions.noOpEvent());
     beans.put(TransactionSynchronizationRegistry.class, new FakeTransactionRegistry());
     beans.put(

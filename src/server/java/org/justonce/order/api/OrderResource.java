@@ -72,9 +72,11 @@ public class OrderResource {
   public Response place(byte[] body) {
     String tenant = CallerTenant.require(request);
     PlaceOrder command = PlaceOrder.read(RequestDocumentReader.required(body));
-    // If stock or price change before the order is written, it is placed again under their lock.
+    // With a key, the order's SQL waits, and KeyedRequest.complete commits it with this response.
+    PlaceResult result = orders.placeWithPostponedWrites(tenant, command);
+    // If stock or price have changed by then, it places the order again, under the products' locks.
     SecondAttempt.offer(request, () -> toResponse(orders.place(tenant, command)));
-    return toResponse(orders.placeLast(tenant, command));
+    return toResponse(result);
   }
 
   private Response toResponse(PlaceResult result) {

@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.justonce.idempotency.RecordId;
 import org.justonce.idempotency.admission.KeyRefused;
-import org.justonce.idempotency.key.RecordId;
 
 /** Tests the in-memory counts of requests that were rejected because of their idempotency key. */
 class KeyRejectionBufferTest {

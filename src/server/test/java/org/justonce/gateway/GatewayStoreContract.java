@@ -13,11 +13,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.fixture.Lifetime;
 import org.justonce.fixture.Rivals;
+import org.justonce.idempotency.RecordId;
 import org.justonce.idempotency.key.Fingerprint;
-import org.justonce.idempotency.key.RecordId;
 import org.justonce.idempotency.store.IdempotencyStore.ClaimResult;
 import org.justonce.idempotency.store.KeyClaim;
-import org.justonce.idempotency.store.StoredAnswer;
+import org.justonce.idempotency.store.StoredResponse;
 
 /**
  * The tests that every store of the gateway's idempotency keys must pass. A request claims a key
@@ -83,19 +83,20 @@ abstract class GatewayStoreContract {
   void aResponseIsReplayedByteForByte() {
     byte[] body = new byte[1 << 20];
     new Random(1).nextBytes(body);
-    List<StoredAnswer.Header> headers =
-        List.of(new StoredAnswer.Header("Link", "<\u00e4>"), new StoredAnswer.Header("Link", ""));
+    List<StoredResponse.Header> headers =
+        List.of(
+            new StoredResponse.Header("Link", "<\u00e4>"), new StoredResponse.Header("Link", ""));
     KeyClaim owner = claimKey();
     assertThat(store().find(key)).isEmpty();
 
-    assertThat(store().complete(owner, new StoredAnswer(201, headers, body))).isTrue();
+    assertThat(store().complete(owner, new StoredResponse(201, headers, body))).isTrue();
 
     ClaimResult.Completed replay = (ClaimResult.Completed) store().claim(claim(key, OTHER_REQUEST));
     assertThat(replay.fingerprint()).isEqualTo(REQUEST);
-    assertThat(replay.answer().status()).isEqualTo(201);
-    assertThat(replay.answer().headers()).isEqualTo(headers);
-    assertThat(replay.answer().body()).isEqualTo(body);
-    assertThat(store().find(key).orElseThrow().answer().body()).isEqualTo(body);
+    assertThat(replay.response().status()).isEqualTo(201);
+    assertThat(replay.response().headers()).isEqualTo(headers);
+    assertThat(replay.response().body()).isEqualTo(body);
+    assertThat(store().find(key).orElseThrow().response().body()).isEqualTo(body);
   }
 
   @Test
@@ -246,13 +247,13 @@ abstract class GatewayStoreContract {
     return new KeyClaim(key, request, UUID.randomUUID().toString(), lease, retention);
   }
 
-  static StoredAnswer response(String body) {
-    return new StoredAnswer(201, List.of(), body.getBytes(UTF_8));
+  static StoredResponse response(String body) {
+    return new StoredResponse(201, List.of(), body.getBytes(UTF_8));
   }
 
   static String replayedBody(GatewayStore store, RecordId key) {
     ClaimResult result = store.claim(claim(key, REQUEST));
     assertThat(result).isInstanceOf(ClaimResult.Completed.class);
-    return new String(((ClaimResult.Completed) result).answer().body(), UTF_8);
+    return new String(((ClaimResult.Completed) result).response().body(), UTF_8);
   }
 }

@@ -25,8 +25,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.justonce.idempotency.store.StoredAnswer;
-import org.justonce.idempotency.store.StoredAnswer.Header;
+import org.justonce.idempotency.store.StoredResponse;
+import org.justonce.idempotency.store.StoredResponse.Header;
 import org.justonce.it.rig.Receiver;
 import org.justonce.it.rig.TestCertificate;
 import org.justonce.outbound.JvmDefaults;
@@ -39,7 +39,7 @@ class ServiceClientTest {
   private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(2);
   private final JvmDefaults jvm = new JvmDefaults();
 
-  private record Exchange(List<String> requestLines, StoredAnswer response) {}
+  private record Exchange(List<String> requestLines, StoredResponse response) {}
 
   @AfterEach
   void tearDown() {
@@ -47,7 +47,7 @@ class ServiceClientTest {
     threads.shutdownNow();
   }
 
-  private StoredAnswer send(String url, String target, Header... headers)
+  private StoredResponse send(String url, String target, Header... headers)
       throws NoResponseException {
     Map<String, String> settings = Map.of("justonce.gateway.routes.shop.url", url);
     Route route =
@@ -65,7 +65,7 @@ class ServiceClientTest {
   private Exchange exchange(String target, Header... headers) throws Exception {
     try (ServerSocket service = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       Future<List<String>> lines = threads.submit(() -> respond(service));
-      StoredAnswer response = send("http://127.0.0.1:" + service.getLocalPort(), target, headers);
+      StoredResponse response = send("http://127.0.0.1:" + service.getLocalPort(), target, headers);
       return new Exchange(
           lines.get().stream().filter(line -> !line.matches("(Host|Connection): .*")).toList(),
           response);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.net.URI;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.justonce.idempotency.store.StoredAnswer;
+import org.justonce.idempotency.store.StoredResponse;
 
 class UrlRewriterTest {
 
@@ -35,7 +35,7 @@ class UrlRewriterTest {
       String base, String header, String value, String expected) {
     assertThat(
             new UrlRewriter(URI.create("http://shop" + base), "https://front", "/gateway/s")
-                .rewrite(new StoredAnswer.Header(header, value))
+                .rewrite(new StoredResponse.Header(header, value))
                 .value())
         .isEqualTo(expected);
   }

@@ -155,7 +155,7 @@ class OrderServiceTest {
             shop.transactions.commit(
                 () -> {
                   shop.transactions.postponedChanges.expect();
-                  return shop.orders.placeLast(
+                  return shop.orders.placeWithPostponedWrites(
                       TENANT, TestedOrders.placeOrderCommand(sku, 9, sku, false));
                 });
     PlaceResult result =

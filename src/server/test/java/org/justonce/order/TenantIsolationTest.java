@@ -141,7 +141,8 @@ class TenantIsolationTest {
 
     assertThat(shop.orders.place(TENANT, command)).isInstanceOf(PlaceResult.Placed.class);
     assertThat(shop.orders.place("globex", command)).isInstanceOf(PlaceResult.Placed.class);
-    assertThat(shop.orders.placeLast("initech", command)).isInstanceOf(PlaceResult.Placed.class);
+    assertThat(shop.orders.placeWithPostponedWrites("initech", command))
+        .isInstanceOf(PlaceResult.Placed.class);
 
     assertThat(shop.queryStrings("SELECT tenant FROM customer_order WHERE reference = ?", sku))
         .containsExactlyInAnyOrder(TENANT, "globex", "initech");

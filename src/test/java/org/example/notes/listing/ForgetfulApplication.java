@@ -5,7 +5,7 @@ import jakarta.ws.rs.core.Application;
 import java.util.Map;
 import java.util.Set;
 import org.example.notes.NoteResource;
-import org.justonce.idempotency.AnswerRecorder;
+import org.justonce.idempotency.ResponseRecorder;
 
 /**
  * A misconfigured application: it lists an idempotent resource and turns off provider discovery,
@@ -16,7 +16,7 @@ public class ForgetfulApplication extends Application {
 
   @Override
   public Set<Class<?>> getClasses() {
-    return Set.of(NoteResource.class, AnswerRecorder.class);
+    return Set.of(NoteResource.class, ResponseRecorder.class);
   }
 
   @Override

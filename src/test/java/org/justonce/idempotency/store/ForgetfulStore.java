@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import org.justonce.idempotency.key.RecordId;
+import org.justonce.idempotency.RecordId;
 
 /** Records nothing: every call is the first of its key. */
 @Alternative
@@ -27,7 +27,7 @@ public class ForgetfulStore implements IdempotencyStore {
   }
 
   @Override
-  public boolean complete(KeyClaim claim, StoredAnswer answer) {
+  public boolean complete(KeyClaim claim, StoredResponse response) {
     return true;
   }
 

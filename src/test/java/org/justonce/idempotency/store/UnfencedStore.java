@@ -18,7 +18,7 @@ public class UnfencedStore extends JpaIdempotencyStore {
   @Inject private Database database;
 
   @Override
-  public boolean complete(KeyClaim claim, StoredAnswer answer) {
+  public boolean complete(KeyClaim claim, StoredResponse response) {
     return database.execute(
             """
             UPDATE idempotency_record
@@ -26,9 +26,9 @@ public class UnfencedStore extends JpaIdempotencyStore {
               body = ?, completed_at = %s
             WHERE tenant = ? AND idempotency_key = ?"""
                 .formatted(database.now()),
-            answer.status(),
-            answer.headersAsText(),
-            answer.body(),
+            response.status(),
+            response.headersAsText(),
+            response.body(),
             claim.id().tenant(),
             claim.id().key())
         == 1;

@@ -232,7 +232,7 @@ class WaitingIT {
 
   private List<String> complaintsOfClaims() {
     return site.server().complaints().stream()
-        .filter(complaint -> complaint.contains(".CallTransaction "))
+        .filter(complaint -> complaint.contains(".TransactionFailures "))
         .toList();
   }
 }

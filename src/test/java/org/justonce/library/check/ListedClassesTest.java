@@ -16,7 +16,7 @@ import org.example.stock.odd.ListingApplication;
 import org.example.stock.web.PlainResource;
 import org.junit.jupiter.api.Test;
 import org.justonce.fixture.ProductSources;
-import org.justonce.idempotency.AnswerRecorder;
+import org.justonce.idempotency.ResponseRecorder;
 import org.justonce.library.LibraryFeature;
 
 /** Tests the check for library providers that a JAX-RS application fails to register. */
@@ -55,7 +55,7 @@ class ListedClassesTest {
   public static class Unprotected extends WithoutServiceLoading {
     @Override
     public Set<Class<?>> getClasses() {
-      return Set.of(MailResource.class, AnswerRecorder.class);
+      return Set.of(MailResource.class, ResponseRecorder.class);
     }
   }
 
@@ -83,7 +83,7 @@ class ListedClassesTest {
   void aListWithAProtectedResourceLacksTheProvidersThatItDoesNotName() {
     assertThat(ListedClasses.missingProvidersIn(Set.of(ForgetfulApplication.class)))
         .hasSize(PROVIDERS.size() - 1)
-        .doesNotContain(AnswerRecorder.class.getName());
+        .doesNotContain(ResponseRecorder.class.getName());
   }
 
   @Test

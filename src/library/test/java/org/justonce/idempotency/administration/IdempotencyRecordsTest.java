@@ -24,13 +24,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.justonce.fixture.OnEachDatabase;
 import org.justonce.fixture.Rivals;
 import org.justonce.fixture.TestDatabase;
+import org.justonce.idempotency.RecordId;
 import org.justonce.idempotency.administration.IdempotencyRecords.Expiry;
 import org.justonce.idempotency.administration.IdempotencyRecords.Release;
 import org.justonce.idempotency.key.Fingerprint;
-import org.justonce.idempotency.key.RecordId;
 import org.justonce.idempotency.store.IdempotencyStore.ClaimResult;
 import org.justonce.idempotency.store.KeyClaim;
-import org.justonce.idempotency.store.StoredAnswer;
+import org.justonce.idempotency.store.StoredResponse;
 import org.justonce.text.Sha256;
 
 /** What operators see of records and do to them, on any database. */
@@ -144,12 +144,12 @@ public class IdempotencyRecordsTest {
   void whatAnAnswerHasMadeIsNamedByItsLocation() {
     KeyClaim owner = held();
     assertThat(location()).isEmpty();
-    StoredAnswer answer =
-        new StoredAnswer(
+    StoredResponse answer =
+        new StoredResponse(
             201,
             List.of(
-                new StoredAnswer.Header("ETag", "1"),
-                new StoredAnswer.Header("location", "/api/v1/orders/1")),
+                new StoredResponse.Header("ETag", "1"),
+                new StoredResponse.Header("location", "/api/v1/orders/1")),
             new byte[0]);
     assertThat(database.<Boolean>commit(em -> store(em).complete(owner, answer))).isTrue();
     assertThat(location()).contains("/api/v1/orders/1");

@@ -10,10 +10,10 @@ import org.justonce.idempotency.Idempotent;
 class OperationTimesTest {
 
   private final OperationTimes times = new OperationTimes();
-  private final ProtectedOperation slow = operation("slow");
+  private final OperationPolicy slow = operation("slow");
 
-  private static ProtectedOperation operation(String name) {
-    return new ProtectedOperation(
+  private static OperationPolicy operation(String name) {
+    return new OperationPolicy(
         name, Idempotent.Hold.LEASED, false, Optional.empty(), Optional.empty());
   }
 

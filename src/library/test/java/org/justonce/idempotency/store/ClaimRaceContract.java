@@ -17,8 +17,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.justonce.fixture.Rivals;
 import org.justonce.fixture.TestDatabase;
+import org.justonce.idempotency.RecordId;
 import org.justonce.idempotency.key.Fingerprint;
-import org.justonce.idempotency.key.RecordId;
 import org.justonce.idempotency.store.IdempotencyStore.ClaimResult;
 
 /** What a store of records promises to callers that come at once, on any database. */
@@ -105,7 +105,7 @@ abstract class ClaimRaceContract {
             ClaimResult.Completed.class,
             completed -> {
               assertThat(completed.fingerprint()).isEqualTo(request);
-              assertThat(completed.answer().status()).isEqualTo(201);
+              assertThat(completed.response().status()).isEqualTo(201);
             });
   }
 

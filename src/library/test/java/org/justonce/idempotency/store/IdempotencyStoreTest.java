@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.justonce.fixture.OnEachDatabase;
 import org.justonce.fixture.Product;
 import org.justonce.fixture.TestDatabase;
+import org.justonce.idempotency.RecordId;
 import org.justonce.idempotency.key.Fingerprint;
-import org.justonce.idempotency.key.RecordId;
 import org.justonce.idempotency.store.IdempotencyStore.ClaimResult;
 import org.justonce.sql.Database;
 
@@ -48,8 +48,8 @@ public class IdempotencyStoreTest {
   void aCompletedKeyAnswersTheSameRequestWithItsAnswer() {
     complete(key, answer(201, "{\"id\":1}"));
     assertThat(replay(key, FIRST).fingerprint()).isEqualTo(FIRST);
-    assertThat(replay(key, FIRST).answer().status()).isEqualTo(201);
-    assertThat(replay(key, FIRST).answer().body()).isEqualTo("{\"id\":1}".getBytes(UTF_8));
+    assertThat(replay(key, FIRST).response().status()).isEqualTo(201);
+    assertThat(replay(key, FIRST).response().body()).isEqualTo("{\"id\":1}".getBytes(UTF_8));
   }
 
   @Test
@@ -83,7 +83,7 @@ public class IdempotencyStoreTest {
     assertThat(database.number("SELECT count(*) FROM product WHERE sku = '" + sku + "'")).isZero();
     database.commit(em -> completeWithEffect(em, sku));
     assertThat(database.number("SELECT count(*) FROM product WHERE sku = '" + sku + "'")).isOne();
-    assertThat(replay(key, FIRST).answer().status()).isEqualTo(200);
+    assertThat(replay(key, FIRST).response().status()).isEqualTo(200);
   }
 
   private Void completeWithEffect(EntityManager em, String sku) {
@@ -119,8 +119,8 @@ public class IdempotencyStoreTest {
     database.run(
         em -> claimAndComplete(storeUnderTest(em), inTransaction(key, OTHER), answer(409, "new")));
     assertThat(replay(key, OTHER).fingerprint()).isEqualTo(OTHER);
-    assertThat(replay(key, OTHER).answer().status()).isEqualTo(409);
-    assertThat(replay(key, OTHER).answer().headers()).isEmpty();
+    assertThat(replay(key, OTHER).response().status()).isEqualTo(409);
+    assertThat(replay(key, OTHER).response().headers()).isEmpty();
     assertThat(replay(key, FIRST).fingerprint()).isEqualTo(OTHER);
   }
 
@@ -156,7 +156,7 @@ public class IdempotencyStoreTest {
           assertThat(storeUnderTest(em).complete(claim, answer(200, "y"))).isFalse();
         });
     assertThat(complete(claim, "z")).isFalse();
-    assertThat(replay(key, FIRST).answer().body()).isEqualTo("x".getBytes(UTF_8));
+    assertThat(replay(key, FIRST).response().body()).isEqualTo("x".getBytes(UTF_8));
   }
 
   @Test
@@ -188,8 +188,8 @@ public class IdempotencyStoreTest {
     complete(key, answer(200, "acme's"));
     assertThat(claim(foreign, FIRST)).isInstanceOf(ClaimResult.Claimed.class);
     complete(foreign, answer(200, "globex's"));
-    assertThat(replay(key, FIRST).answer().body()).isEqualTo("acme's".getBytes(UTF_8));
-    assertThat(replay(foreign, FIRST).answer().body()).isEqualTo("globex's".getBytes(UTF_8));
+    assertThat(replay(key, FIRST).response().body()).isEqualTo("acme's".getBytes(UTF_8));
+    assertThat(replay(foreign, FIRST).response().body()).isEqualTo("globex's".getBytes(UTF_8));
   }
 
   @Test
@@ -198,7 +198,7 @@ public class IdempotencyStoreTest {
     for (String each : List.of(text, text.toUpperCase(), "k".repeat(219) + UUID.randomUUID())) {
       RecordId itsKey = new RecordId("t".repeat(64), each);
       complete(itsKey, answer(200, each));
-      assertThat(replay(itsKey, FIRST).answer().body()).isEqualTo(each.getBytes(UTF_8));
+      assertThat(replay(itsKey, FIRST).response().body()).isEqualTo(each.getBytes(UTF_8));
     }
   }
 
@@ -210,37 +210,38 @@ public class IdempotencyStoreTest {
     }
     for (byte[] body : List.of(new byte[0], new byte[] {0}, all)) {
       RecordId itsKey = new RecordId("acme", UUID.randomUUID().toString());
-      complete(itsKey, new StoredAnswer(200, List.of(), body));
-      assertThat(replay(itsKey, FIRST).answer().body()).isEqualTo(body);
+      complete(itsKey, new StoredResponse(200, List.of(), body));
+      assertThat(replay(itsKey, FIRST).response().body()).isEqualTo(body);
     }
   }
 
   @Test
   void headersComeBackInOrderHoweverLongTheyAre() {
-    List<StoredAnswer.Header> headers =
+    List<StoredResponse.Header> headers =
         List.of(
-            new StoredAnswer.Header("Content-Type", "application/json"),
-            new StoredAnswer.Header("Link", "<a>; rel=\"next\""),
-            new StoredAnswer.Header("Link", "<é😀'>"),
-            new StoredAnswer.Header("X-Long", "x".repeat(100_000)),
-            new StoredAnswer.Header("X-Empty", ""));
-    complete(key, new StoredAnswer(422, headers, new byte[0]));
-    assertThat(replay(key, FIRST).answer().headers()).isEqualTo(headers);
-    assertThat(replay(key, FIRST).answer().status()).isEqualTo(422);
+            new StoredResponse.Header("Content-Type", "application/json"),
+            new StoredResponse.Header("Link", "<a>; rel=\"next\""),
+            new StoredResponse.Header("Link", "<é😀'>"),
+            new StoredResponse.Header("X-Long", "x".repeat(100_000)),
+            new StoredResponse.Header("X-Empty", ""));
+    complete(key, new StoredResponse(422, headers, new byte[0]));
+    assertThat(replay(key, FIRST).response().headers()).isEqualTo(headers);
+    assertThat(replay(key, FIRST).response().status()).isEqualTo(422);
   }
 
   @Test
   void aLookFindsWhatAClaimWouldBeAnswered() {
     byte[] body = {0, (byte) 0xFF, '{'};
-    List<StoredAnswer.Header> headers =
+    List<StoredResponse.Header> headers =
         List.of(
-            new StoredAnswer.Header("Link", "<é😀'>"), new StoredAnswer.Header("ETag", "\"1\""));
-    complete(key, new StoredAnswer(409, headers, body));
+            new StoredResponse.Header("Link", "<é😀'>"),
+            new StoredResponse.Header("ETag", "\"1\""));
+    complete(key, new StoredResponse(409, headers, body));
     ClaimResult.Completed found = look(key).orElseThrow();
     assertThat(found.fingerprint()).isEqualTo(FIRST);
-    assertThat(found.answer().status()).isEqualTo(409);
-    assertThat(found.answer().headers()).isEqualTo(headers);
-    assertThat(found.answer().body()).isEqualTo(body);
+    assertThat(found.response().status()).isEqualTo(409);
+    assertThat(found.response().headers()).isEqualTo(headers);
+    assertThat(found.response().body()).isEqualTo(body);
     assertThat(found.remaining())
         .isGreaterThan(RETENTION.minusMinutes(10))
         .isLessThanOrEqualTo(RETENTION.plusSeconds(1));
@@ -297,14 +298,14 @@ public class IdempotencyStoreTest {
           complete(key, answer(200, "x"));
           assertThat(storeUnderTest(em).find(key)).isPresent();
         });
-    assertThat(replay(key, FIRST).answer().status()).isEqualTo(200);
+    assertThat(replay(key, FIRST).response().status()).isEqualTo(200);
   }
 
   private Optional<ClaimResult.Completed> look(RecordId itsKey) {
     return database.rollBack(em -> storeUnderTest(em).find(itsKey));
   }
 
-  private void complete(RecordId itsKey, StoredAnswer answer) {
+  private void complete(RecordId itsKey, StoredResponse answer) {
     database.run(em -> claimAndComplete(storeUnderTest(em), inTransaction(itsKey, FIRST), answer));
   }
 
@@ -335,12 +336,12 @@ public class IdempotencyStoreTest {
     return store(entityManager);
   }
 
-  static void claimAndComplete(EntityManager em, KeyClaim claim, StoredAnswer answer) {
+  static void claimAndComplete(EntityManager em, KeyClaim claim, StoredResponse answer) {
     claimAndComplete(store(em), claim, answer);
   }
 
   private static void claimAndComplete(
-      IdempotencyStore store, KeyClaim claim, StoredAnswer answer) {
+      IdempotencyStore store, KeyClaim claim, StoredResponse answer) {
     assertThat(store.claim(claim, CLAIM_WAIT)).isInstanceOf(ClaimResult.Claimed.class);
     assertThat(store.complete(claim, answer)).isTrue();
   }
@@ -362,7 +363,7 @@ public class IdempotencyStoreTest {
     return Fingerprint.of("POST", "/api/v1/orders", null, body.getBytes(UTF_8));
   }
 
-  public static StoredAnswer answer(int status, String body) {
-    return new StoredAnswer(status, List.of(), body.getBytes(UTF_8));
+  public static StoredResponse answer(int status, String body) {
+    return new StoredResponse(status, List.of(), body.getBytes(UTF_8));
   }
 }

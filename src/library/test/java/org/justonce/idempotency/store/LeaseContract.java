@@ -16,8 +16,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.justonce.fixture.Rivals;
 import org.justonce.fixture.TestDatabase;
+import org.justonce.idempotency.RecordId;
 import org.justonce.idempotency.key.Fingerprint;
-import org.justonce.idempotency.key.RecordId;
 import org.justonce.idempotency.store.IdempotencyStore.ClaimResult;
 
 /** What a store of records promises about leased keys, on any database. */
@@ -49,7 +49,7 @@ abstract class LeaseContract {
     KeyClaim owner = held(FIRST);
     assertThat(complete(owner, "done")).isTrue();
     ClaimResult.Completed replay = (ClaimResult.Completed) claim(leased(key, FIRST));
-    assertThat(replay.answer().body()).isEqualTo("done".getBytes(UTF_8));
+    assertThat(replay.response().body()).isEqualTo("done".getBytes(UTF_8));
     assertThat(replay.fingerprint()).isEqualTo(FIRST);
     assertThat(rows("owner IS NULL AND lease_until IS NULL AND state = 'COMPLETED'")).isOne();
   }
@@ -118,7 +118,7 @@ abstract class LeaseContract {
 
     assertThat(complete(successor, "the successor's")).isTrue();
     assertThat(complete(stale, "stale")).isFalse();
-    assertThat(((ClaimResult.Completed) claim(leased(key, FIRST))).answer().body())
+    assertThat(((ClaimResult.Completed) claim(leased(key, FIRST))).response().body())
         .isEqualTo("the successor's".getBytes(UTF_8));
   }
 

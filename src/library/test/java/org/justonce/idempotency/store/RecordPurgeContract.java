@@ -21,8 +21,8 @@ import org.justonce.dialect.PurgeRule;
 import org.justonce.dialect.PurgedBatch;
 import org.justonce.fixture.Rivals;
 import org.justonce.fixture.TestDatabase;
+import org.justonce.idempotency.RecordId;
 import org.justonce.idempotency.key.Fingerprint;
-import org.justonce.idempotency.key.RecordId;
 import org.justonce.idempotency.store.IdempotencyStore.ClaimResult;
 import org.justonce.sql.Database;
 import org.justonce.sql.Purge;
@@ -205,10 +205,10 @@ public abstract class RecordPurgeContract {
     assertThat(replayed("k2").status()).isEqualTo(201);
   }
 
-  private StoredAnswer replayed(String key) {
+  private StoredResponse replayed(String key) {
     KeyClaim again = inTransaction(key(key), REQUEST);
     return ((ClaimResult.Completed) database.rollBack(em -> store(em).claim(again, PATIENCE)))
-        .answer();
+        .response();
   }
 
   @Test

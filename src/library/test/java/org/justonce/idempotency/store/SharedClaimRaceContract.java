@@ -17,7 +17,7 @@ import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.justonce.fixture.Rivals;
-import org.justonce.idempotency.key.RecordId;
+import org.justonce.idempotency.RecordId;
 import org.justonce.idempotency.store.IdempotencyStore.ClaimResult;
 
 /** Tests concurrent claims of one idempotency key on a database that several nodes can share. */

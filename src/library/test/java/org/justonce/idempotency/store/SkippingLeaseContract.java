@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.justonce.fixture.TestDatabase;
-import org.justonce.idempotency.key.RecordId;
+import org.justonce.idempotency.RecordId;
 
 /** Tests renewing leases (timed claims of idempotency keys) on databases with SKIP LOCKED. */
 public abstract class SkippingLeaseContract extends LeaseContract {

@@ -384,7 +384,7 @@ public final class TestedShop implements AutoCloseable {
 
   /** Places an order from an API request body with single quotes, also if it exists already. */
   public PlaceResult place(String body) {
-    return services.orders.placeLast(
+    return services.orders.placeWithPostponedWrites(
         TENANT, PlaceOrder.read(new RequestDocument(TestedOrders.json(body))));
   }
 
