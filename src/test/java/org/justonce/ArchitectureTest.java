@@ -77,18 +77,19 @@ class ArchitectureTest {
           // The library.
           entry("container", Set.of()),
           entry("text", Set.of()),
-          entry("dialect", Set.of("container", "text")),
-          entry("log", Set.of("dialect", "text")),
-          entry("metrics", Set.of("log")),
-          entry("sql", Set.of("container", "dialect", "log")),
-          entry("transaction", Set.of("container", "log")),
-          entry("background", Set.of("dialect", "log", "metrics", "sql")),
+          entry("dialect", Set.of("container", "platform", "text")),
+          entry("log", Set.of("platform", "text")),
+          entry("metrics", Set.of("platform")),
+          entry("sql", Set.of("container", "dialect", "platform")),
+          entry("transaction", Set.of("container", "platform")),
+          entry("background", Set.of("dialect", "log", "metrics", "platform", "sql")),
           entry("throttle", Set.of("container")),
           entry("problem", Set.of("platform")),
+          entry("http", Set.of("container", "log", "platform", "text")),
           entry(
-              "http",
-              Set.of("container", "dialect", "log", "platform", "problem", "text", "transaction")),
-          entry("platform", Set.of("dialect", "http", "log", "problem", "sql", "text")),
+              "platform",
+              Set.of(
+                  "container", "dialect", "http", "log", "problem", "sql", "text", "transaction")),
           entry("idempotency", Set.of(FOUNDATION)),
           entry("messaging", Set.of(FOUNDATION)),
           entry("library", Set.of("idempotency", "messaging", FOUNDATION)),
@@ -108,7 +109,7 @@ class ArchitectureTest {
           entry(
               "gateway",
               Set.of("node", "setting", "outbound", "idempotency", "security", FOUNDATION)),
-          entry("broker", Set.of("library", "node", "setting", "messaging", FOUNDATION)),
+          entry("broker", Set.of("reply", "library", "node", "setting", "messaging", FOUNDATION)),
           entry("otherservers", Set.of(FOUNDATION)),
           entry("spreadsheet", Set.of(FOUNDATION)),
           entry("reply", Set.of("setting", "node", "messaging", FOUNDATION)),
@@ -491,7 +492,7 @@ class ArchitectureTest {
   void onlyTheLogWritesToTheServersLog() {
     noClasses()
         .that()
-        .doNotHaveFullyQualifiedName(ROOT + "log.Log")
+        .doNotHaveFullyQualifiedName(ROOT + "platform.Log")
         .and()
         // it speaks before there is a server
         .doNotHaveFullyQualifiedName(ROOT + "launcher.Launcher")
@@ -505,7 +506,9 @@ class ArchitectureTest {
         .doNotHaveFullyQualifiedName(ROOT + "demo.Sample")
         .and()
         .doNotHaveFullyQualifiedName(ROOT + "demo.Sandbox")
-        .and(describe("are no part of it", type -> !type.getName().startsWith(ROOT + "log.Log$")))
+        .and(
+            describe(
+                "are no part of it", type -> !type.getName().startsWith(ROOT + "platform.Log$")))
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage("java.util.logging", "org.slf4j..")
@@ -516,7 +519,7 @@ class ArchitectureTest {
         .orShould()
         .accessField(System.class, "err")
         .check(main);
-    assertThat(main.get(ROOT + "log.Log").getDirectDependenciesFromSelf())
+    assertThat(main.get(ROOT + "platform.Log").getDirectDependenciesFromSelf())
         .anyMatch(d -> d.getTargetClass().getPackageName().equals("java.util.logging"));
   }
 

@@ -23,8 +23,8 @@ import java.util.concurrent.TimeUnit;
 import org.justonce.dialect.OutageSigns;
 import org.justonce.dialect.SqlFailures;
 import org.justonce.log.CallContext;
-import org.justonce.log.Log;
 import org.justonce.log.Outage;
+import org.justonce.platform.Log;
 
 /**
  * Runs what the application does by itself, on threads that the container makes, from its start

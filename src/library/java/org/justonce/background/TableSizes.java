@@ -15,7 +15,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import org.eclipse.microprofile.metrics.Tag;
 import org.justonce.metrics.Figures;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 
 /**
  * Shows about how large the tables are that grow with the traffic, as the database believed some

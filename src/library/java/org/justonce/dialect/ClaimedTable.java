@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.justonce.platform.SqlChange;
 
 /** A table whose primary key decides which of several concurrent inserts wins. */
 enum ClaimedTable {

@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.justonce.platform.SqlChange;
 
 /** The SQL dialect of H2 2.2 and later, where CURRENT_TIMESTAMP is fixed within a transaction. */
 final class H2Dialect extends PlainDialect {

@@ -1,6 +1,6 @@
 package org.justonce.dialect;
 
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 
 /**
  * The result of an insert-if-absent and a follow-up query; see {@link Database#insertAndLook}.

@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.justonce.platform.SqlChange;
 import org.justonce.text.Sha256;
 
 /**

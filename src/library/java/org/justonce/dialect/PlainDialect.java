@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
+import org.justonce.platform.SqlChange;
 
 /** The shared SQL of databases that lack ON CONFLICT and data-modifying subqueries. */
 abstract class PlainDialect extends SqlDialect {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.StringJoiner;
+import org.justonce.platform.SqlChange;
 
 /**
  * The SQL of PostgreSQL.

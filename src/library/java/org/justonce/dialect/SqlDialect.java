@@ -10,7 +10,8 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.justonce.container.SetupException;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
+import org.justonce.platform.SqlChange;
 
 /**
  * What differs between the databases: it and its kinds know their SQL, and it their error codes.

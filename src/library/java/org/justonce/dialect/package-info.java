@@ -1,5 +1,2 @@
-/**
- * What differs between the databases: each one's SQL, and what its errors mean. Uses {@code
- * container} and {@code text}.
- */
+/** What differs between the databases: each one's SQL, and what its errors mean. */
 package org.justonce.dialect;

@@ -1,5 +1,5 @@
 /**
- * What the filters know of a request: its body, form, key header and log context, and whether it
- * may be sent again after a failure.
+ * What the filters know of a request: its body, form, key header and log context, and the rows that
+ * it will lock.
  */
 package org.justonce.http;

@@ -11,9 +11,9 @@ import java.util.function.LongSupplier;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.container.NodeSingleton;
 import org.justonce.idempotency.administration.FailFastSettings;
-import org.justonce.log.Log;
+import org.justonce.platform.CommonProblem;
+import org.justonce.platform.Log;
 import org.justonce.platform.ProblemException;
-import org.justonce.problem.CommonProblem;
 import org.justonce.sql.EmptyPool;
 
 /**

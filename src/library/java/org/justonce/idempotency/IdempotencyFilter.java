@@ -16,7 +16,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.justonce.http.EffectCheck;
 import org.justonce.http.KeyHeader;
 import org.justonce.http.LockedRows;
 import org.justonce.http.RequestBody;
@@ -41,6 +40,7 @@ import org.justonce.idempotency.store.StoredResponse;
 import org.justonce.log.CallContext;
 import org.justonce.metrics.Outcomes;
 import org.justonce.platform.CallerTenant;
+import org.justonce.platform.EffectCheck;
 import org.justonce.platform.ProblemException;
 import org.justonce.throttle.FairQueue;
 

@@ -6,7 +6,6 @@ import jakarta.transaction.UserTransaction;
 import java.time.Duration;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.container.NodeSingleton;
-import org.justonce.http.EffectCheck;
 import org.justonce.idempotency.admission.Admission;
 import org.justonce.idempotency.operation.OperationTimes;
 import org.justonce.idempotency.response.SecondAttemptRunner;
@@ -16,6 +15,7 @@ import org.justonce.idempotency.store.Leases;
 import org.justonce.idempotency.store.RecentResponses;
 import org.justonce.idempotency.store.RunningKeys;
 import org.justonce.metrics.Outcomes;
+import org.justonce.platform.EffectCheck;
 
 /**
  * The beans that every {@link KeyedRequest} of a node uses. They are injected once, here, so that a

@@ -5,11 +5,11 @@ import jakarta.persistence.PersistenceException;
 import org.justonce.container.NodeSingleton;
 import org.justonce.dialect.StoreFailure;
 import org.justonce.idempotency.store.PostponedWritesFailedException;
-import org.justonce.log.Log;
+import org.justonce.platform.CommonProblem;
+import org.justonce.platform.Database;
+import org.justonce.platform.Log;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
-import org.justonce.problem.CommonProblem;
-import org.justonce.sql.Database;
 import org.justonce.sql.EmptyPool;
 
 /**

@@ -7,8 +7,8 @@ import jakarta.ws.rs.ext.ReaderInterceptorContext;
 import java.io.IOException;
 import java.util.Set;
 import org.justonce.idempotency.Idempotent;
+import org.justonce.platform.CommonProblem;
 import org.justonce.platform.ProblemException;
-import org.justonce.problem.CommonProblem;
 
 /**
  * Responds with 400 {@code malformed-request} when the JSON body of an idempotent REST method

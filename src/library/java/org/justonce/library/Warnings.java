@@ -3,7 +3,7 @@ package org.justonce.library;
 import java.lang.reflect.Method;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.justonce.log.Log;
+import org.justonce.platform.Log;
 
 /** Logs warnings about the application's code. Each text is logged once per start. */
 public final class Warnings {

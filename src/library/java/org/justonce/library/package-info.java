@@ -1,6 +1,6 @@
 /**
- * The code that integrates Justonce's idempotency and messaging into another application: set-up,
- * start checks, idempotency key namespaces, transaction handling, and error responses for
- * idempotent methods. It is only in the library jar, {@code justonce-layers}, and not in the WAR.
+ * Joins the library to its host, the application that has the jar: the CDI extension, the Jakarta
+ * REST feature and the servlet initializer. {@code check} stops an unsafe start, and {@code
+ * operation} follows the host's operations.
  */
 package org.justonce.library;

@@ -4,6 +4,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.justonce.platform.Log;
 
 /**
  * Logs the outages of another system: one line when an outage begins, one for each further cause,

@@ -1,2 +1,5 @@
-/** The log, and the request, message and trace that each line belongs to. */
+/**
+ * What the lines of {@link org.justonce.platform.Log} belong to: a request or message, its trace,
+ * or an outage.
+ */
 package org.justonce.log;

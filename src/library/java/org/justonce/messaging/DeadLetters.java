@@ -12,13 +12,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import org.justonce.log.Log;
 import org.justonce.messaging.deadletter.DeadLetterQueue;
 import org.justonce.messaging.inbox.InboxStore;
 import org.justonce.messaging.incoming.MessageIdentity;
 import org.justonce.messaging.retry.MessageFailures;
+import org.justonce.platform.CommonProblem;
+import org.justonce.platform.Log;
 import org.justonce.platform.ProblemException;
-import org.justonce.problem.CommonProblem;
 
 /**
  * The messages of a queue that the broker has given up, for operators: what they are, why they

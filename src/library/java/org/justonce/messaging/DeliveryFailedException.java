@@ -1,7 +1,7 @@
 package org.justonce.messaging;
 
 import jakarta.ejb.ApplicationException;
-import org.justonce.log.Log;
+import org.justonce.platform.Log;
 
 /**
  * A message has not taken effect; the broker delivers it again. Why is noted and logged before it

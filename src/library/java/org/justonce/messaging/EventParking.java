@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.justonce.messaging.outbox.EventOwner;
 import org.justonce.messaging.outbox.EventRetried;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 
 /**
  * Keeps events of the outbox back, and lets them go again.

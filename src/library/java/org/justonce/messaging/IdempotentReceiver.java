@@ -14,7 +14,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 import org.justonce.log.CallContext;
-import org.justonce.log.Log;
 import org.justonce.messaging.inbox.CommitGuard;
 import org.justonce.messaging.inbox.InboxStore;
 import org.justonce.messaging.inbox.InboxTransaction;
@@ -32,7 +31,8 @@ import org.justonce.messaging.retry.DeliveryFailureReporter;
 import org.justonce.messaging.retry.MessageFailures;
 import org.justonce.messaging.retry.StoreOutage;
 import org.justonce.metrics.Outcomes;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
+import org.justonce.platform.Log;
 
 /**
  * All that a listener has to do so that a message takes effect once, in one call: the idempotent

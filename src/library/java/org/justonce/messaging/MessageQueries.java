@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 import org.justonce.sql.LayersUnit;
 import org.justonce.sql.ListQuery;
 import org.justonce.sql.StoredInstant;

@@ -9,11 +9,11 @@ import jakarta.persistence.EntityManager;
 import jakarta.transaction.Transactional;
 import java.sql.Timestamp;
 import java.time.Instant;
-import org.justonce.dialect.SqlChange;
 import org.justonce.log.CallContext;
 import org.justonce.messaging.outbox.EventOwner;
 import org.justonce.messaging.outbox.OutboxTable;
 import org.justonce.messaging.outbox.RelayWakeUp;
+import org.justonce.platform.SqlChange;
 import org.justonce.sql.Identifiers;
 import org.justonce.sql.LayersUnit;
 

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.justonce.messaging.outbox.EventOwner;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 import org.justonce.sql.Identifiers;
 import org.justonce.sql.LayersUnit;
 import org.justonce.sql.ListQuery;

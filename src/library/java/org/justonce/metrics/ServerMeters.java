@@ -14,7 +14,7 @@ import org.eclipse.microprofile.metrics.Metadata;
 import org.eclipse.microprofile.metrics.MetricID;
 import org.eclipse.microprofile.metrics.MetricRegistry;
 import org.eclipse.microprofile.metrics.Tag;
-import org.justonce.log.Log;
+import org.justonce.platform.Log;
 
 /**
  * Meters backed by the server's MicroProfile Metrics. On a server without it, counters are kept in

@@ -4,7 +4,6 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.security.Principal;
 import java.util.regex.Pattern;
 import org.justonce.log.CallContext;
-import org.justonce.problem.CommonProblem;
 import org.justonce.text.Sha256;
 
 /**

@@ -8,11 +8,7 @@ import jakarta.ws.rs.core.Response;
 import java.sql.SQLException;
 import java.util.List;
 import org.justonce.dialect.OutageSigns;
-import org.justonce.http.EffectCheck;
-import org.justonce.log.Log;
 import org.justonce.problem.AnswerException;
-import org.justonce.problem.CommonProblem;
-import org.justonce.sql.Database;
 import org.justonce.sql.EmptyPool;
 
 /**

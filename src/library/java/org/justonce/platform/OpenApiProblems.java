@@ -21,7 +21,6 @@ import org.eclipse.microprofile.openapi.models.media.MediaType;
 import org.eclipse.microprofile.openapi.models.media.Schema;
 import org.eclipse.microprofile.openapi.models.responses.APIResponse;
 import org.eclipse.microprofile.openapi.models.responses.APIResponses;
-import org.justonce.problem.CommonProblem;
 import org.justonce.problem.OpenApiContribution;
 import org.justonce.problem.ProblemCatalog;
 import org.justonce.problem.SharedOpenApiComponents;

@@ -8,7 +8,6 @@ import jakarta.ws.rs.core.Response;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.UUID;
-import org.justonce.problem.CommonProblem;
 
 /**
  * One occurrence of a problem, the body of every error answer.

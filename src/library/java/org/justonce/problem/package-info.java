@@ -1,5 +1,5 @@
 /**
- * The problems that any operation can respond with (RFC 9457), their pages, and their place in an
- * OpenAPI document.
+ * Writes problems (RFC 9457), serves their pages, and gives them their place in an OpenAPI
+ * document.
  */
 package org.justonce.problem;

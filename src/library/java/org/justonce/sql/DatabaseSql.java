@@ -4,13 +4,14 @@ import java.time.Duration;
 import org.justonce.dialect.SqlDialect;
 import org.justonce.dialect.SqlFailures;
 import org.justonce.dialect.StoreFailure;
+import org.justonce.platform.Database;
 
 /** The dialect-specific part of {@link Database}: SQL fragments, capabilities and error types. */
 public abstract class DatabaseSql {
 
-  DatabaseSql() {}
+  public DatabaseSql() {}
 
-  abstract SqlDialect dialect();
+  protected abstract SqlDialect dialect();
 
   /** Returns "postgresql", "derby", "h2", "mariadb" or "mysql". Transaction: mandatory. */
   public String kind() {

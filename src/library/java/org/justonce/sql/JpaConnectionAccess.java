@@ -15,10 +15,10 @@ import java.util.stream.Stream;
  * Gives access to the JDBC connection of an entity manager's transaction. Jakarta Persistence 3.1
  * has no standard way: EclipseLink unwraps it, and Hibernate passes it to a callback.
  */
-final class JpaConnectionAccess {
+public final class JpaConnectionAccess {
 
   /** Work on the connection. It must not keep the connection. */
-  interface Work<T> {
+  public interface Work<T> {
     T on(Connection connection) throws SQLException;
   }
 
@@ -34,7 +34,7 @@ final class JpaConnectionAccess {
    *
    * @throws PersistenceException when the provider cannot start without the database
    */
-  static JpaConnectionAccess of(EntityManager entityManager) {
+  public static JpaConnectionAccess of(EntityManager entityManager) {
     return new JpaConnectionAccess(
         Stream.of(callJpaProvider(entityManager::getDelegate).getClass().getMethods())
             .filter(method -> method.getName().equals("doReturningWork"))
@@ -46,7 +46,7 @@ final class JpaConnectionAccess {
    *
    * @throws PersistenceException when there is no connection, or the work fails in the database
    */
-  <T> T run(EntityManager entityManager, Work<T> work) {
+  public <T> T run(EntityManager entityManager, Work<T> work) {
     if (doReturningWork.isPresent()) {
       return inCallback(doReturningWork.get(), callJpaProvider(entityManager::getDelegate), work);
     }

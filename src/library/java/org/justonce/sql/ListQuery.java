@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.justonce.dialect.SqlQuery;
+import org.justonce.platform.Database;
 
 /**
  * Builds the SQL or JPQL query for a filtered list with keyset pagination, in which late pages cost

@@ -7,7 +7,8 @@ import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.util.ArrayList;
 import java.util.List;
 import org.justonce.container.NodeSingleton;
-import org.justonce.dialect.SqlChange;
+import org.justonce.platform.Database;
+import org.justonce.platform.SqlChange;
 
 /**
  * Collects SQL statements so that they can share a later database round trip of their transaction.

@@ -8,7 +8,8 @@ import java.time.Duration;
 import org.justonce.dialect.PurgeRule;
 import org.justonce.dialect.PurgedBatch;
 import org.justonce.dialect.StoreFailure;
-import org.justonce.log.Log;
+import org.justonce.platform.Database;
+import org.justonce.platform.Log;
 
 /**
  * Deletes what is over, in small batches, so that no lock lasts and other work goes on beside it.

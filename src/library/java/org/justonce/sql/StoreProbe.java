@@ -3,6 +3,7 @@ package org.justonce.sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
+import org.justonce.platform.Database;
 
 /** Whether the database can be used now. */
 @ApplicationScoped

@@ -1,5 +1,5 @@
 /**
- * The statements that JPA cannot express, on the connection of the current transaction, and the
- * values as the databases store them.
+ * What {@link org.justonce.platform.Database} needs to run the statements that JPA cannot express,
+ * and the values as the databases store them.
  */
 package org.justonce.sql;

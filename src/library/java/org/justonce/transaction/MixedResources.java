@@ -7,7 +7,7 @@ import java.util.Optional;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
 import org.justonce.container.SetupException;
-import org.justonce.log.Log;
+import org.justonce.platform.Log;
 
 /**
  * Detects a transaction that has a non-XA resource and a second resource. By default, servers

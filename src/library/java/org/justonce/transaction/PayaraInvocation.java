@@ -2,7 +2,7 @@ package org.justonce.transaction;
 
 import java.lang.reflect.Method;
 import java.util.Optional;
-import org.justonce.log.Log;
+import org.justonce.platform.Log;
 
 /**
  * Saves and restores Payara's per-thread state that says whether {@code UserTransaction} may be

@@ -10,12 +10,12 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.justonce.dialect.SqlQuery;
+import org.justonce.platform.Database;
 import org.justonce.security.ApiClient;
 import org.justonce.security.AuditAction;
 import org.justonce.security.AuditTrail;
 import org.justonce.security.AuditedMoney;
 import org.justonce.security.CurrentCaller;
-import org.justonce.sql.Database;
 import org.justonce.sql.ListQuery;
 
 /** What operators have done: who, when, what, to what, and why. Rows are only ever added. */

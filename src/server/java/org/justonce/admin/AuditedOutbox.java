@@ -6,8 +6,8 @@ import jakarta.transaction.Transactional;
 import org.justonce.messaging.EventParking;
 import org.justonce.messaging.EventParking.Parking;
 import org.justonce.messaging.EventParking.Retry;
+import org.justonce.platform.Database;
 import org.justonce.security.AuditAction;
-import org.justonce.sql.Database;
 
 /** Parks and retries events of the outbox, and notes who has done so and why. */
 @ApplicationScoped

@@ -12,12 +12,12 @@ import org.justonce.dialect.SqlQuery;
 import org.justonce.messaging.ConsumedQueue;
 import org.justonce.messaging.DeadLetter;
 import org.justonce.messaging.MessageCursor;
+import org.justonce.platform.Database;
 import org.justonce.provider.inbound.PaymentDeliveries;
 import org.justonce.provider.inbound.PaymentResultsListener;
 import org.justonce.security.AuditAction;
 import org.justonce.security.AuditedMoney;
 import org.justonce.security.AuditedMoney.Outcome;
-import org.justonce.sql.Database;
 import org.justonce.sql.Identifiers;
 import org.justonce.sql.StoredInstant;
 

@@ -7,8 +7,8 @@ import org.justonce.catalogue.StockMovementsListener;
 import org.justonce.messaging.ConsumedQueue;
 import org.justonce.messaging.jms.Destinations;
 import org.justonce.order.api.OrdersListener;
+import org.justonce.platform.CommonProblem;
 import org.justonce.platform.ProblemException;
-import org.justonce.problem.CommonProblem;
 import org.justonce.provider.inbound.PaymentResultsListener;
 
 /** The JMS destinations whose dead letters operators see. */

@@ -10,7 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.justonce.dialect.SqlQuery;
 import org.justonce.idempotency.RecordId;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 
 /**
  * Stores how often requests were rejected because of their idempotency key. The counts cover all

@@ -13,7 +13,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.eclipse.microprofile.config.Config;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 
 /** Lists the payment providers that are configured or that have stored payments. */
 @ApplicationScoped

@@ -7,9 +7,9 @@ import jakarta.persistence.PersistenceContext;
 import jakarta.transaction.Transactional;
 import java.time.Instant;
 import java.util.List;
+import org.justonce.platform.Database;
 import org.justonce.refund.Refund;
 import org.justonce.refund.RefundView;
-import org.justonce.sql.Database;
 
 /** Finds the refunds of all tenants that an operator must finish. */
 @ApplicationScoped

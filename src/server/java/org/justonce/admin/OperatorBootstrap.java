@@ -9,8 +9,8 @@ import jakarta.ejb.TransactionManagementType;
 import jakarta.inject.Inject;
 import java.util.Optional;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
-import org.justonce.log.Log;
 import org.justonce.node.WorkAtStart;
+import org.justonce.platform.Log;
 import org.justonce.security.ApiKeyText;
 
 /**

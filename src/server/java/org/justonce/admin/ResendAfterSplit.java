@@ -7,7 +7,7 @@ import org.justonce.broker.EventsInDoubt;
 import org.justonce.endpoint.EventSelection;
 import org.justonce.endpoint.Resend;
 import org.justonce.endpoint.ResendService;
-import org.justonce.log.Log;
+import org.justonce.platform.Log;
 
 /** Resends the events that may have been lost during a split brain of the message brokers. */
 @ApplicationScoped

@@ -3,7 +3,7 @@ package org.justonce.broker;
 import jakarta.jms.Connection;
 import java.util.List;
 import java.util.Optional;
-import org.justonce.log.Log;
+import org.justonce.platform.Log;
 
 /**
  * Keeps all consumers and senders of this node on one broker of a primary/backup pair. They move

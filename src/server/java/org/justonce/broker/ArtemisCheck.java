@@ -4,8 +4,8 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import jakarta.jms.ConnectionFactory;
 import org.justonce.library.check.ReflectionCheck;
-import org.justonce.log.Log;
 import org.justonce.node.job.JobSchedule;
+import org.justonce.platform.Log;
 
 /** Warns at the start if Artemis' resource adapter lacks a member that is used by reflection. */
 @ApplicationScoped

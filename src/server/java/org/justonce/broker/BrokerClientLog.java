@@ -3,8 +3,8 @@ package org.justonce.broker;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import java.util.List;
-import org.justonce.log.Log;
 import org.justonce.node.job.JobSchedule;
+import org.justonce.platform.Log;
 
 /**
  * Condenses the log of Artemis' client, which reports an outage for each connection and attempt.

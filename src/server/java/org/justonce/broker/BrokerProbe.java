@@ -4,7 +4,7 @@ import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import jakarta.jms.Session;
 import java.util.Optional;
-import org.justonce.log.Log;
+import org.justonce.platform.Log;
 
 /** Checks over a long-lived connection whether one broker of a pair is active. Not thread-safe. */
 final class BrokerProbe implements AutoCloseable {

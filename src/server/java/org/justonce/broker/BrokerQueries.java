@@ -24,10 +24,10 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
-import org.justonce.log.Log;
 import org.justonce.messaging.ConsumedQueue;
 import org.justonce.messaging.jms.BrokerSession;
 import org.justonce.messaging.jms.Destinations;
+import org.justonce.platform.Log;
 
 /** Queries the broker about its destinations. Transaction: none may be active. */
 record BrokerQueries(ConnectionFactory factory) {

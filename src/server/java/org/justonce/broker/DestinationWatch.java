@@ -19,12 +19,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.eclipse.microprofile.metrics.Tag;
-import org.justonce.log.Log;
 import org.justonce.messaging.ConsumedQueue;
 import org.justonce.messaging.incoming.ConsumerActivity;
 import org.justonce.messaging.jms.Destinations;
 import org.justonce.metrics.Figures;
 import org.justonce.node.job.JobSchedule;
+import org.justonce.platform.Log;
 import org.justonce.reply.QueueReader;
 
 /** Watches whether this node consumes its queues, and whether the broker may drop messages. */

@@ -19,11 +19,11 @@ import java.util.Optional;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
-import org.justonce.log.Log;
 import org.justonce.metrics.Figures;
 import org.justonce.node.job.JobSchedule;
+import org.justonce.platform.Database;
+import org.justonce.platform.Log;
 import org.justonce.reply.QueueReader;
-import org.justonce.sql.Database;
 
 /** Follows the active broker of a primary/backup pair, and detects a split brain (both active). */
 @ApplicationScoped

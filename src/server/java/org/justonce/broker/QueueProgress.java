@@ -5,9 +5,9 @@ import jakarta.jms.JMSSecurityException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import org.justonce.log.Log;
 import org.justonce.messaging.ConsumedQueue;
 import org.justonce.messaging.incoming.ConsumerActivity;
+import org.justonce.platform.Log;
 
 /**
  * Detects a stalled queue: messages wait and none is consumed, although consumers are open. It

@@ -5,7 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.justonce.log.Log;
+import org.justonce.platform.Log;
 
 /**
  * Runs the embedded broker, and replaces it when it has stopped by itself. Artemis stops when it

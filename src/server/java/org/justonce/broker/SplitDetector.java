@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.justonce.broker.BrokerTerms.Term;
-import org.justonce.log.Log;
+import org.justonce.platform.Log;
 
 /**
  * Detects when both brokers of a pair are active (a split brain), and when one is gone. Only one

@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
-import org.justonce.log.Log;
 import org.justonce.messaging.ConsumedQueue;
 import org.justonce.messaging.DeadLetterId;
 import org.justonce.messaging.DeadLetters;
+import org.justonce.platform.Log;
 
 /**
  * Finds the dead letters that Artemis cannot convert for a JMS client, such as an AMQP map within a

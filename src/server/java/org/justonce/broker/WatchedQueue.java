@@ -6,8 +6,8 @@ import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import org.justonce.log.Log;
 import org.justonce.messaging.ConsumedQueue;
+import org.justonce.platform.Log;
 
 /** Tracks this node's consumers of a queue and replaces lost ones. Only one thread may check. */
 final class WatchedQueue {

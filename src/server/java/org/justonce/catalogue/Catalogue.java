@@ -8,9 +8,9 @@ import jakarta.persistence.PersistenceContext;
 import jakarta.transaction.Transactional;
 import java.util.List;
 import java.util.Optional;
+import org.justonce.platform.Database;
 import org.justonce.platform.FieldError;
 import org.justonce.platform.Problem;
-import org.justonce.sql.Database;
 import org.justonce.sql.StoredInstant;
 import org.justonce.text.StoredText;
 

@@ -7,7 +7,7 @@ import jakarta.ejb.Startup;
 import jakarta.ejb.TransactionManagement;
 import jakarta.ejb.TransactionManagementType;
 import jakarta.inject.Inject;
-import org.justonce.log.Log;
+import org.justonce.platform.Log;
 
 /** Logs at startup how to create the first product, if the catalogue is empty. */
 @Singleton

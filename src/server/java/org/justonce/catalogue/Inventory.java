@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 
 /** Reads and locks the products of orders. Rows are locked in SKU order to avoid deadlocks. */
 @ApplicationScoped

@@ -8,8 +8,8 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Collections;
-import org.justonce.dialect.SqlChange;
 import org.justonce.dialect.SqlQuery;
+import org.justonce.platform.SqlChange;
 import org.justonce.sql.StoredInstant;
 
 /**

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 
 /**
  * Creates and updates products with batched statements. To avoid deadlocks, it locks products in

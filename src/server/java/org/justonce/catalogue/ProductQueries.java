@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 import org.justonce.sql.ListQuery;
 import org.justonce.text.StoredText;
 

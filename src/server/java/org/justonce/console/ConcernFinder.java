@@ -28,12 +28,12 @@ import org.justonce.messaging.outbox.OutboxRelay;
 import org.justonce.metrics.Figures;
 import org.justonce.node.job.JobReadiness;
 import org.justonce.outbound.OutboundSwitch;
+import org.justonce.platform.Database;
 import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.PaymentProviders;
 import org.justonce.provider.reconcile.WorkItemStore;
 import org.justonce.recovery.Recoveries;
 import org.justonce.recovery.Recovery;
-import org.justonce.sql.Database;
 import org.justonce.sql.StoredInstant;
 
 /** Finds the technical and business problems that need an operator's attention. */

@@ -15,11 +15,11 @@ import org.justonce.admin.Sender;
 import org.justonce.dialect.StoreFailure;
 import org.justonce.http.KeyHeader;
 import org.justonce.idempotency.admission.UnprotectedCalls;
-import org.justonce.log.Log;
 import org.justonce.node.transfer.Transfer;
+import org.justonce.platform.Database;
+import org.justonce.platform.Log;
 import org.justonce.security.ConsoleAnswer;
 import org.justonce.security.CurrentCaller;
-import org.justonce.sql.Database;
 import org.primefaces.csp.CspException;
 
 /**

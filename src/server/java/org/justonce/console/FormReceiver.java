@@ -9,8 +9,8 @@ import java.io.IOException;
 import java.util.Locale;
 import java.util.Objects;
 import org.justonce.http.RequestBody;
+import org.justonce.platform.CommonProblem;
 import org.justonce.platform.ProblemException;
-import org.justonce.problem.CommonProblem;
 import org.justonce.security.ConsoleAnswer;
 import org.justonce.security.CurrentCaller;
 

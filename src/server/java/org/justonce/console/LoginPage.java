@@ -12,12 +12,12 @@ import java.util.Optional;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.PageUrls;
 import org.justonce.dialect.StoreFailure;
-import org.justonce.log.Log;
+import org.justonce.platform.Database;
+import org.justonce.platform.Log;
 import org.justonce.security.ConsoleAnswer;
 import org.justonce.security.ConsoleSession;
 import org.justonce.security.LoginRedirects;
 import org.justonce.security.SingleSignOn;
-import org.justonce.sql.Database;
 
 /** Logs operators in and out of the console. */
 @Named("login")

@@ -24,8 +24,8 @@ import org.justonce.inquiry.HourlyStatisticsStore;
 import org.justonce.node.paging.Paging;
 import org.justonce.node.paging.Sort;
 import org.justonce.order.query.OrderList;
+import org.justonce.platform.Database;
 import org.justonce.security.CurrentCaller;
-import org.justonce.sql.Database;
 
 /** The figures on the first page of the console. The page opens also when they cannot be read. */
 @Named("overview")

@@ -13,7 +13,7 @@ import org.justonce.idempotency.FailFastCause;
 import org.justonce.idempotency.FailFastMode;
 import org.justonce.idempotency.FailFastSetting;
 import org.justonce.idempotency.FailFastSwitch;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 
 /** The fail-fast switch in the console. */
 @Named("failFast")

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.justonce.dialect.SqlQuery;
 import org.justonce.messaging.WaitingEvent;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 
 /**
  * The queue of deliveries to one webhook endpoint, in the table {@code webhook_delivery}. A

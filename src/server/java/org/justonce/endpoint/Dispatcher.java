@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.justonce.log.CallContext;
-import org.justonce.log.Log;
+import org.justonce.platform.Log;
 
 /**
  * Schedules this node's webhook deliveries so that endpoints do not delay each other. Each endpoint

@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.justonce.dialect.PurgeRule;
 import org.justonce.dialect.SqlQuery;
-import org.justonce.log.Log;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
+import org.justonce.platform.Log;
 
 /** Periodic maintenance of webhook endpoints. Transaction: a new one for each method. */
 @ApplicationScoped

@@ -7,8 +7,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.justonce.business.TenantScope;
+import org.justonce.platform.Database;
 import org.justonce.platform.ProblemException;
-import org.justonce.sql.Database;
 import org.justonce.sql.Identifiers;
 import org.justonce.sql.ListQuery;
 

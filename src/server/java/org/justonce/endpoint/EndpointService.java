@@ -13,10 +13,10 @@ import java.util.Objects;
 import java.util.Optional;
 import org.justonce.business.TenantScope;
 import org.justonce.messaging.WaitingEvent;
+import org.justonce.platform.Database;
 import org.justonce.platform.FieldError;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
-import org.justonce.sql.Database;
 import org.justonce.sql.Identifiers;
 
 /**

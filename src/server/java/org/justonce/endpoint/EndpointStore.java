@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.justonce.dialect.SqlQuery;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 import org.justonce.sql.Identifiers;
 
 /** Stores webhook endpoints and their subscriptions. Transaction: mandatory. */

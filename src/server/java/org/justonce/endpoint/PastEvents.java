@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.justonce.business.TenantScope;
 import org.justonce.messaging.WaitingEvent;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 import org.justonce.sql.ListQuery;
 
 /** Reads outbox events to resend them. A "stream" is an order id. Transaction: mandatory. */

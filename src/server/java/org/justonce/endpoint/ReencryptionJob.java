@@ -8,9 +8,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
-import org.justonce.log.Log;
 import org.justonce.node.WorkAtStart;
 import org.justonce.node.job.JobSchedule;
+import org.justonce.platform.Log;
 
 /**
  * The job that re-encrypts the secrets of webhook endpoints with the first configured key. It also

@@ -11,9 +11,9 @@ import java.util.function.Predicate;
 import org.justonce.business.TenantScope;
 import org.justonce.messaging.WaitingEvent;
 import org.justonce.node.Configured;
+import org.justonce.platform.Database;
 import org.justonce.platform.ProblemException;
 import org.justonce.setting.Setting;
-import org.justonce.sql.Database;
 import org.justonce.sql.Identifiers;
 
 /**

@@ -1,10 +1,10 @@
 package org.justonce.endpoint;
 
 import org.justonce.container.NodeSingleton;
-import org.justonce.dialect.SqlChange;
 import org.justonce.messaging.WaitingEvent;
 import org.justonce.order.event.WebhookEventQueue;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
+import org.justonce.platform.SqlChange;
 
 /** Queues each event for the webhook endpoints that subscribe to it, in the event's transaction. */
 @NodeSingleton

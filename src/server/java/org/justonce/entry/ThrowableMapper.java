@@ -10,10 +10,10 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.ext.ExceptionMapper;
 import jakarta.ws.rs.ext.Provider;
-import org.justonce.http.EffectCheck;
-import org.justonce.log.Log;
+import org.justonce.platform.Database;
+import org.justonce.platform.EffectCheck;
 import org.justonce.platform.FailureAnswer;
-import org.justonce.sql.Database;
+import org.justonce.platform.Log;
 
 /**
  * Turns whatever any operation of the application throws into a problem, by {@link FailureAnswer}.

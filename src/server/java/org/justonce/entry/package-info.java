@@ -1,6 +1,7 @@
 /**
- * The application's own two filters. A request passes {@link org.justonce.entry.EntryFilter} before
- * it is routed, and {@link org.justonce.entry.ResourceFilter} around its resource method.
+ * The server's own filters, and its mapper of exceptions. A request passes {@link
+ * org.justonce.entry.EntryFilter} before it is routed, and {@link
+ * org.justonce.entry.ResourceFilter} around its resource method.
  *
  * <p>These values travel beside the method calls of a request:
  *

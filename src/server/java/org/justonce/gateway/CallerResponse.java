@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 import org.justonce.idempotency.admission.Patience;
 import org.justonce.idempotency.store.StoredResponse;
 import org.justonce.idempotency.store.StoredResponse.Header;
-import org.justonce.log.Log;
 import org.justonce.node.transfer.ConnectionAborter;
+import org.justonce.platform.Log;
 import org.justonce.platform.ProblemException;
 
 /** Writes an upstream service's response to the gateway's caller, with rewritten headers. */

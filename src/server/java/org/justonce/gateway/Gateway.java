@@ -13,14 +13,14 @@ import org.justonce.container.NodeSingleton;
 import org.justonce.idempotency.FailFastCause;
 import org.justonce.idempotency.FailFastSwitch;
 import org.justonce.idempotency.admission.KeyRules;
-import org.justonce.log.Log;
 import org.justonce.metrics.Figures;
 import org.justonce.metrics.Meters;
 import org.justonce.node.Configured;
 import org.justonce.node.job.JobSchedule;
 import org.justonce.outbound.OutboundProxy;
+import org.justonce.platform.CommonProblem;
+import org.justonce.platform.Log;
 import org.justonce.platform.ProblemException;
-import org.justonce.problem.CommonProblem;
 import org.justonce.setting.Setting;
 import org.justonce.throttle.FairQueue;
 

@@ -13,10 +13,10 @@ import org.justonce.idempotency.store.IdempotencyStore.ClaimResult;
 import org.justonce.idempotency.store.KeyClaim;
 import org.justonce.idempotency.store.StoredResponse;
 import org.justonce.idempotency.store.StoredResponse.Header;
+import org.justonce.platform.CommonProblem;
 import org.justonce.platform.KeyAction;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
-import org.justonce.problem.CommonProblem;
 
 /**
  * Handles one gateway request that has an idempotency key: forwards, replays or rejects it.

@@ -22,9 +22,9 @@ import org.justonce.node.http.ProblemResponse;
 import org.justonce.node.transfer.ConnectionAborter;
 import org.justonce.node.transfer.Transfer;
 import org.justonce.outbound.OutboundSwitch;
+import org.justonce.platform.CommonProblem;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
-import org.justonce.problem.CommonProblem;
 
 /**
  * The gateway's entry point. It finds the route, authenticates the caller and reads the body. A

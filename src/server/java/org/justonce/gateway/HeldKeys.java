@@ -14,10 +14,10 @@ import org.justonce.idempotency.RecordId;
 import org.justonce.idempotency.store.IdempotencyStore.ClaimResult;
 import org.justonce.idempotency.store.KeyClaim;
 import org.justonce.idempotency.store.StoredResponse;
-import org.justonce.log.Log;
 import org.justonce.log.Outage;
+import org.justonce.platform.CommonProblem;
+import org.justonce.platform.Log;
 import org.justonce.platform.ProblemException;
-import org.justonce.problem.CommonProblem;
 
 /**
  * The idempotency keys that this gateway node has leased. This class renews their leases and

@@ -1,7 +1,7 @@
 package org.justonce.gateway;
 
+import org.justonce.platform.CommonProblem;
 import org.justonce.platform.ProblemException;
-import org.justonce.problem.CommonProblem;
 
 /** Thrown when a service behind the gateway sends no complete response. */
 final class NoResponseException extends Exception {

@@ -10,8 +10,8 @@ import org.eclipse.microprofile.metrics.Metadata;
 import org.eclipse.microprofile.metrics.Tag;
 import org.justonce.idempotency.IdempotencyProblem;
 import org.justonce.metrics.Meters;
+import org.justonce.platform.CommonProblem;
 import org.justonce.platform.ProblemType;
-import org.justonce.problem.CommonProblem;
 
 /**
  * The metrics of one gateway route: {@code justonce_gateway_requests_total} by outcome, and {@code

@@ -18,7 +18,7 @@ import org.justonce.gateway.NoResponseException.Kind;
 import org.justonce.http.KeyHeader;
 import org.justonce.idempotency.store.StoredResponse;
 import org.justonce.idempotency.store.StoredResponse.Header;
-import org.justonce.log.Log;
+import org.justonce.platform.Log;
 
 /** An upstream response whose headers have arrived. Reading buffers the body up to a limit. */
 final class ServiceResponse implements AutoCloseable {

@@ -1,7 +1,7 @@
 package org.justonce.gateway;
 
 import java.util.Optional;
-import org.justonce.log.Log;
+import org.justonce.platform.Log;
 
 /** Whether the idempotency store rejected new keys at its last check. Logs each change. */
 final class StoreHealth {

@@ -14,9 +14,9 @@ import java.util.function.Supplier;
 import org.apache.commons.io.IOUtils;
 import org.apache.commons.io.input.CloseShieldInputStream;
 import org.justonce.idempotency.IdempotencyProblem;
-import org.justonce.log.Log;
+import org.justonce.platform.CommonProblem;
+import org.justonce.platform.Log;
 import org.justonce.platform.ProblemException;
-import org.justonce.problem.CommonProblem;
 import org.justonce.throttle.FairQueue;
 
 /**

@@ -11,8 +11,8 @@ import org.justonce.node.paging.Paging;
 import org.justonce.node.paging.Sort;
 import org.justonce.node.paging.SortedQuery;
 import org.justonce.node.paging.TimeRange;
+import org.justonce.platform.Database;
 import org.justonce.platform.ProblemException;
-import org.justonce.sql.Database;
 import org.justonce.sql.ListQuery;
 
 /** Lists the audit log for the console. */

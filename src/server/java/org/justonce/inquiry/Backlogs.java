@@ -13,7 +13,7 @@ import org.justonce.business.TenantScope;
 import org.justonce.node.paging.Paging;
 import org.justonce.node.paging.SortedQuery;
 import org.justonce.order.query.OrderList;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 import org.justonce.sql.StoredInstant;
 
 /**

@@ -18,9 +18,9 @@ import org.justonce.node.paging.Sort;
 import org.justonce.node.paging.SortedQuery;
 import org.justonce.node.paging.TimeRange;
 import org.justonce.payment.receipt.ReferenceLinks;
+import org.justonce.platform.Database;
 import org.justonce.platform.ProblemException;
 import org.justonce.security.CurrentCaller;
-import org.justonce.sql.Database;
 import org.justonce.sql.StoredInstant;
 
 /** Lists payment disputes for the console. They share the table money_back with refunds. */

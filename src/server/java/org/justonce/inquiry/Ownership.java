@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.justonce.accounting.ownership.TenantTable;
 import org.justonce.business.TenantScope;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 import org.justonce.sql.Identifiers;
 import org.justonce.sql.ListQuery;
 

@@ -17,10 +17,10 @@ import org.justonce.business.TenantScope;
 import org.justonce.node.paging.TimeSlice;
 import org.justonce.payment.reversal.PaymentReversalFact;
 import org.justonce.payment.reversal.RefundStatus;
+import org.justonce.platform.Database;
 import org.justonce.platform.ProblemException;
 import org.justonce.refund.RefundView;
 import org.justonce.refund.request.RefundService;
-import org.justonce.sql.Database;
 import org.justonce.sql.ListQuery;
 
 /** Lists refunds for the console: those requested in Justonce, and those made at a provider. */

@@ -28,9 +28,9 @@ import org.justonce.node.paging.TimeRange;
 import org.justonce.order.query.OrderList;
 import org.justonce.order.query.PaymentList;
 import org.justonce.payment.receipt.Payment;
+import org.justonce.platform.Database;
 import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
-import org.justonce.sql.Database;
 import org.justonce.sql.Identifiers;
 import org.justonce.sql.StoredInstant;
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 import org.justonce.sql.ListQuery;
 
 /** Lists tenants by name, at the cost of one index lookup for each. Transaction: required. */

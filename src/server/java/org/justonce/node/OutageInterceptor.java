@@ -6,8 +6,8 @@ import jakarta.inject.Inject;
 import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.InvocationContext;
 import org.justonce.dialect.StoreFailure;
-import org.justonce.log.Log;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
+import org.justonce.platform.Log;
 
 /**
  * Keeps the EJB container from logging a stack trace for each call that an outage of the database

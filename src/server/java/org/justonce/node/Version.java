@@ -7,8 +7,8 @@ import jakarta.ejb.TransactionManagement;
 import jakarta.ejb.TransactionManagementType;
 import jakarta.inject.Inject;
 import org.eclipse.microprofile.metrics.Tag;
-import org.justonce.log.Log;
 import org.justonce.metrics.Figures;
+import org.justonce.platform.Log;
 
 /** Publishes the version of this build in the log and as a metric. */
 @Singleton

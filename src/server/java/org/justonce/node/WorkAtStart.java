@@ -12,8 +12,8 @@ import java.util.function.LongConsumer;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.dialect.SqlFailures;
 import org.justonce.dialect.StoreFailure;
-import org.justonce.log.Log;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
+import org.justonce.platform.Log;
 import org.justonce.transaction.OwnCall;
 
 /** What the application has to do in its database before it starts. */

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.justonce.business.Refusal;
 import org.justonce.container.NodeSingleton;
-import org.justonce.dialect.SqlChange;
 import org.justonce.order.plan.OrderEffect;
 import org.justonce.payment.AmountRule;
 import org.justonce.payment.Arrival;
@@ -20,6 +19,7 @@ import org.justonce.payment.receipt.LockedReceipt;
 import org.justonce.payment.receipt.Payment;
 import org.justonce.payment.receipt.Receipt;
 import org.justonce.payment.receipt.ReversalAssignment;
+import org.justonce.platform.SqlChange;
 import org.justonce.sql.StoredInstant;
 
 /**

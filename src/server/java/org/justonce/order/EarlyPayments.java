@@ -17,7 +17,7 @@ import org.justonce.payment.Arrival;
 import org.justonce.payment.Decision;
 import org.justonce.payment.receipt.LockedReceipt;
 import org.justonce.payment.receipt.Payment;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 import org.justonce.sql.StoredInstant;
 
 /**

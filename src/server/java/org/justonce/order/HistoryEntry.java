@@ -11,10 +11,10 @@ import java.io.Serializable;
 import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.Objects;
-import org.justonce.dialect.SqlChange;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Door;
 import org.justonce.payment.PaymentFact;
+import org.justonce.platform.SqlChange;
 import org.justonce.sql.Identifiers;
 
 /** Something that happened to an order after it was placed. Written once. */

@@ -29,7 +29,6 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.justonce.business.AmountFormat;
 import org.justonce.business.Refusal;
-import org.justonce.dialect.SqlChange;
 import org.justonce.order.command.Adjustment;
 import org.justonce.order.command.OrderDetails;
 import org.justonce.order.command.PlaceOrder;
@@ -43,6 +42,7 @@ import org.justonce.payment.hold.AuthorizationView;
 import org.justonce.payment.hold.PaymentAuthorization;
 import org.justonce.payment.receipt.OrderBalance;
 import org.justonce.payment.receipt.OrderReceipts;
+import org.justonce.platform.SqlChange;
 
 /**
  * An order of a tenant.

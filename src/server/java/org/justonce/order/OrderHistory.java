@@ -6,11 +6,11 @@ import java.time.Instant;
 import java.util.Optional;
 import org.justonce.business.Refusal;
 import org.justonce.container.NodeSingleton;
-import org.justonce.dialect.SqlChange;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Decision;
 import org.justonce.payment.PaymentFact;
 import org.justonce.payment.receipt.Payment;
+import org.justonce.platform.SqlChange;
 import org.justonce.sql.LayersUnit;
 import org.justonce.sql.StoredInstant;
 

@@ -13,8 +13,8 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
 import org.justonce.catalogue.Product;
-import org.justonce.dialect.SqlChange;
 import org.justonce.order.command.PlaceOrder;
+import org.justonce.platform.SqlChange;
 
 /** One line of an order, with the name and price from when it was placed. Never changes. */
 @Entity

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.justonce.order.command.PlaceOrder;
 import org.justonce.order.command.ReturnLines;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 
 /**
  * Reads order lines with what other tables know of them: the units that refunds have returned, and

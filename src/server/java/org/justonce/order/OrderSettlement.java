@@ -10,7 +10,6 @@ import java.util.function.Supplier;
 import org.justonce.accounting.journal.Journal;
 import org.justonce.business.Refusal;
 import org.justonce.container.NodeSingleton;
-import org.justonce.dialect.SqlChange;
 import org.justonce.order.PaymentResult.Refused;
 import org.justonce.order.plan.OrderEffect;
 import org.justonce.order.plan.Plan;
@@ -26,6 +25,7 @@ import org.justonce.payment.receipt.LockedReceipt;
 import org.justonce.payment.receipt.Payment;
 import org.justonce.payment.receipt.PaymentStore;
 import org.justonce.payment.receipt.Receipt;
+import org.justonce.platform.SqlChange;
 import org.justonce.sql.StoredInstant;
 
 /**

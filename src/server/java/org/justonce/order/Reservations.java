@@ -7,7 +7,7 @@ import org.justonce.catalogue.Product;
 import org.justonce.container.NodeSingleton;
 import org.justonce.dialect.SqlQuery;
 import org.justonce.order.command.PlaceOrder;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 
 /**
  * Locks and releases the stock of orders. All methods join the caller's transaction, and wait for

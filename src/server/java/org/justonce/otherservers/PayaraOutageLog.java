@@ -8,7 +8,7 @@ import jakarta.ejb.Startup;
 import jakarta.ejb.TransactionManagement;
 import jakarta.ejb.TransactionManagementType;
 import java.util.List;
-import org.justonce.log.Log;
+import org.justonce.platform.Log;
 
 /**
  * Shortens Payara's log entries for a lost database connection to one line each. Payara would write

@@ -3,7 +3,7 @@ package org.justonce.payment;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 import org.justonce.sql.ListQuery;
 
 /**

@@ -12,8 +12,8 @@ import java.io.IOException;
 import java.util.Locale;
 import org.justonce.node.http.FileResponse;
 import org.justonce.node.http.PreferredLanguage;
+import org.justonce.platform.CommonProblem;
 import org.justonce.platform.ProblemException;
-import org.justonce.problem.CommonProblem;
 import org.justonce.security.Roles;
 import org.justonce.spreadsheet.TableFormat;
 

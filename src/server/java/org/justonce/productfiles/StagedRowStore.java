@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.justonce.catalogue.ProductChange;
 import org.justonce.dialect.SqlQuery;
+import org.justonce.platform.Database;
 import org.justonce.spreadsheet.TableProblem;
-import org.justonce.sql.Database;
 
 /** Stores the rows of imported files until they are applied. */
 @ApplicationScoped

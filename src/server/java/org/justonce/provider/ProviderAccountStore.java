@@ -9,8 +9,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.justonce.dialect.SqlQuery;
-import org.justonce.log.Log;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
+import org.justonce.platform.Log;
 import org.justonce.sql.Identifiers;
 import org.justonce.sql.StoredInstant;
 

@@ -9,8 +9,8 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.function.LongConsumer;
 import org.eclipse.microprofile.metrics.Metadata;
 import org.eclipse.microprofile.metrics.Tag;
-import org.justonce.log.Log;
 import org.justonce.metrics.Meters;
+import org.justonce.platform.Log;
 
 /**
  * Counts the provider events that need an operator's attention, in this node's metric {@code

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.justonce.messaging.Delivery;
 import org.justonce.node.paging.ListCursor;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 import org.justonce.sql.ListQuery;
 import org.justonce.sql.StoredInstant;
 

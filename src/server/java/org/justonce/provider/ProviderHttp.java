@@ -9,11 +9,11 @@ import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.concurrent.TimeoutException;
 import org.apache.hc.core5.http.ContentTooLongException;
-import org.justonce.log.Log;
 import org.justonce.outbound.OutboundHttp;
 import org.justonce.outbound.OutboundRequest;
 import org.justonce.outbound.OutboundResponse;
 import org.justonce.outbound.OutboundSwitch;
+import org.justonce.platform.Log;
 
 /** Sends requests to payment providers. */
 @ApplicationScoped

@@ -9,7 +9,7 @@ import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 import org.justonce.sql.ListQuery;
 import org.justonce.sql.StoredInstant;
 

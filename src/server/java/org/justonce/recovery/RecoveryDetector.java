@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import javax.sql.DataSource;
 import org.justonce.dialect.SqlDialect;
 import org.justonce.dialect.SqlQuery;
-import org.justonce.log.Log;
+import org.justonce.platform.Log;
 
 /**
  * Compares the heartbeat row with the database server's identity and this node's last beat (the

@@ -12,8 +12,8 @@ import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import org.justonce.dialect.SqlDialect;
 import org.justonce.dialect.SqlQuery;
-import org.justonce.log.Log;
 import org.justonce.node.schema.Replication;
+import org.justonce.platform.Log;
 
 /**
  * The facts that distinguish a database server from a restored copy and from a promoted standby.

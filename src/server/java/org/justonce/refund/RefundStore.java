@@ -12,7 +12,7 @@ import org.justonce.node.json.Nfc;
 import org.justonce.node.paging.TimeSlice;
 import org.justonce.payment.reversal.PaymentReversalFact;
 import org.justonce.payment.reversal.RefundStatus;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 import org.justonce.sql.LayersUnit;
 import org.justonce.sql.ListQuery;
 

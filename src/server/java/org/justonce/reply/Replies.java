@@ -16,7 +16,7 @@ import java.util.Optional;
 import org.justonce.dialect.SqlQuery;
 import org.justonce.log.CallContext;
 import org.justonce.messaging.Delivery;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 import org.justonce.sql.Identifiers;
 
 /**

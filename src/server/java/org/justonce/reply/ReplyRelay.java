@@ -17,11 +17,11 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Collectors;
 import org.justonce.background.WakeUp;
-import org.justonce.log.Log;
 import org.justonce.messaging.jms.TransactedSender;
 import org.justonce.metrics.Figures;
 import org.justonce.node.Configured;
 import org.justonce.node.job.JobSchedule;
+import org.justonce.platform.Log;
 import org.justonce.setting.Setting;
 
 /**

@@ -13,9 +13,9 @@ import java.util.Optional;
 import org.justonce.dialect.StoreFailure;
 import org.justonce.http.KeyHeader;
 import org.justonce.http.RequestContext;
-import org.justonce.log.Log;
 import org.justonce.node.transfer.RequestFraming;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
+import org.justonce.platform.Log;
 
 /**
  * The container's way in. To the operators' part of the API with an API key on each request, see

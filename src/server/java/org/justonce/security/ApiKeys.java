@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.justonce.business.TenantScope;
-import org.justonce.log.Log;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
+import org.justonce.platform.Log;
 import org.justonce.sql.Identifiers;
 import org.justonce.sql.ListQuery;
 

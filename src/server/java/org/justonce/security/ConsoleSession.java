@@ -8,7 +8,7 @@ import java.io.Serializable;
 import java.net.URI;
 import java.time.Instant;
 import java.util.Optional;
-import org.justonce.log.Log;
+import org.justonce.platform.Log;
 import org.justonce.text.Sha256;
 
 /**

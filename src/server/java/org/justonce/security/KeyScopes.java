@@ -8,7 +8,7 @@ import jakarta.transaction.Transactional;
 import java.util.List;
 import java.util.stream.Stream;
 import org.justonce.platform.CallerTenant;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 
 /** Under which scopes the clients of the API keep their idempotency keys. */
 @ApplicationScoped

@@ -1,6 +1,6 @@
 package org.justonce.security;
 
-import org.justonce.log.Log;
+import org.justonce.platform.Log;
 
 /** Thrown when single sign-on rejects a token or login. The message is shown to the user. */
 final class SignOnException extends Exception {

@@ -14,8 +14,8 @@ import java.net.URI;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.util.stream.Stream;
-import org.justonce.log.Log;
 import org.justonce.node.transfer.Transfer;
+import org.justonce.platform.Log;
 import org.justonce.throttle.FairQueue;
 
 /**

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.eclipse.microprofile.config.Config;
-import org.justonce.log.Log;
 import org.justonce.outbound.OutboundHttp;
+import org.justonce.platform.Log;
 
 /**
  * Gives access to the configured OpenID Connect provider. Discovery happens on first use, so that a

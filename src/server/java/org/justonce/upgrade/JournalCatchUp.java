@@ -8,14 +8,14 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Set;
 import org.justonce.accounting.journal.Journal;
-import org.justonce.dialect.SqlChange;
 import org.justonce.order.ReceiptLocks;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.JournalMarks;
 import org.justonce.payment.receipt.Payment;
 import org.justonce.payment.receipt.PaymentView;
 import org.justonce.payment.receipt.ReceiptStore;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
+import org.justonce.platform.SqlChange;
 
 /**
  * Journals the money that release 1.1.0 or earlier has recorded, and changes no amount. Nodes may

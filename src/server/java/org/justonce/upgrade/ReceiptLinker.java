@@ -17,7 +17,7 @@ import org.justonce.payment.receipt.ReceiptPart;
 import org.justonce.payment.receipt.ReferenceLinks;
 import org.justonce.payment.receipt.RequestedRefund;
 import org.justonce.payment.receipt.ReversalAssignment;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 
 /**
  * Fills in {@code receipt_id} and {@code payment_id} where a row has only its provider's reference.

@@ -8,9 +8,9 @@ import java.util.function.Consumer;
 import org.justonce.accounting.journal.JournalJobs;
 import org.justonce.accounting.journal.JournalPosting;
 import org.justonce.container.NodeSingleton;
-import org.justonce.log.Log;
 import org.justonce.node.job.JobSchedule;
 import org.justonce.payment.JournalMarks;
+import org.justonce.platform.Log;
 
 /** The periodic jobs that link older money by id, and enter it into the journal. */
 @NodeSingleton

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.UUID;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.messaging.Outbox;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 
 /** Appends outbox events, and reads them back from the JMS topic as a subscriber would. */
 @ApplicationScoped

@@ -13,7 +13,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.UUID;
 import java.util.logging.Logger;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 
 /** Injects a fault ("mishap") that silently keeps the current transaction from committing. */
 @ApplicationScoped

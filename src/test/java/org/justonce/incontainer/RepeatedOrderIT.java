@@ -22,7 +22,7 @@ import org.justonce.order.command.OrderDetails;
 import org.justonce.order.command.PlaceOrder;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.PaymentFact;
-import org.justonce.problem.CommonProblem;
+import org.justonce.platform.CommonProblem;
 import org.justonce.refund.RefundKey;
 import org.justonce.refund.RefundOrder;
 import org.justonce.refund.request.RefundService;

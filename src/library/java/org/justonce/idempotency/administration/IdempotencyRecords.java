@@ -19,7 +19,7 @@ import org.justonce.idempotency.store.RunningKey;
 import org.justonce.idempotency.store.RunningKeys;
 import org.justonce.idempotency.store.StoredResponse;
 import org.justonce.idempotency.store.Tombstones;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 import org.justonce.sql.LayersUnit;
 import org.justonce.sql.ListQuery;
 import org.justonce.sql.StoredInstant;

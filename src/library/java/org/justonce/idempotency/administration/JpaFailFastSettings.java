@@ -8,7 +8,7 @@ import jakarta.transaction.Transactional;
 import org.justonce.dialect.SqlQuery;
 import org.justonce.idempotency.FailFastMode;
 import org.justonce.idempotency.FailFastSetting;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 import org.justonce.sql.StoredInstant;
 
 /** The setting in the database of the records. */

@@ -10,9 +10,9 @@ import org.justonce.idempotency.key.Fingerprint;
 import org.justonce.idempotency.operation.OperationPolicy;
 import org.justonce.idempotency.operation.OperationTimes;
 import org.justonce.idempotency.store.KeyClaim;
+import org.justonce.platform.CommonProblem;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
-import org.justonce.problem.CommonProblem;
 
 /** Builds and reports the rejections of a request whose key is already in use. */
 @NodeSingleton

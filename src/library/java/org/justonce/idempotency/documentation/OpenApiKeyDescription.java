@@ -22,8 +22,8 @@ import org.justonce.idempotency.operation.OperationScanner;
 import org.justonce.idempotency.store.StoredResponse;
 import org.justonce.idempotency.store.StoredStatus;
 import org.justonce.idempotency.store.Tombstones;
+import org.justonce.platform.CommonProblem;
 import org.justonce.platform.ProblemType;
-import org.justonce.problem.CommonProblem;
 import org.justonce.problem.OpenApiContribution;
 
 /** Describes in the OpenAPI document what a key does to each protected operation. */

@@ -7,8 +7,8 @@ import java.util.Optional;
 import org.justonce.idempotency.IdempotencyProblem;
 import org.justonce.metrics.Outcome;
 import org.justonce.metrics.OutcomeCatalog;
+import org.justonce.platform.CommonProblem;
 import org.justonce.platform.ProblemType;
-import org.justonce.problem.CommonProblem;
 
 /** What the API layer makes of a call of a protected operation. */
 public enum ApiOutcome implements Outcome {

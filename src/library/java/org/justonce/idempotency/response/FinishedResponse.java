@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Set;
 import org.justonce.idempotency.store.StoredResponse;
-import org.justonce.log.Log;
+import org.justonce.platform.Log;
 import org.justonce.platform.Problem;
 
 /**

@@ -6,17 +6,17 @@ import jakarta.ws.rs.core.Response;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.justonce.container.NodeSingleton;
-import org.justonce.http.EffectCheck;
 import org.justonce.http.SecondAttempt;
 import org.justonce.idempotency.store.StoredHeaders;
 import org.justonce.idempotency.store.StoredResponse;
 import org.justonce.idempotency.store.StoredStatus;
-import org.justonce.log.Log;
+import org.justonce.platform.Database;
+import org.justonce.platform.EffectCheck;
 import org.justonce.platform.FailureAnswer;
 import org.justonce.platform.KeyAction;
+import org.justonce.platform.Log;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
-import org.justonce.sql.Database;
 
 /**
  * Runs a request's {@link SecondAttempt}. The server is already writing the first response then, so

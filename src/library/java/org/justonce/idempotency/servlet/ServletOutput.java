@@ -19,9 +19,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.justonce.idempotency.store.StoredResponse;
 import org.justonce.idempotency.store.StoredResponse.Header;
-import org.justonce.log.Log;
+import org.justonce.platform.CommonProblem;
+import org.justonce.platform.Log;
 import org.justonce.platform.Problem;
-import org.justonce.problem.CommonProblem;
 
 /**
  * What an operation has put directly into the {@code HttpServletResponse}, where Jakarta REST does

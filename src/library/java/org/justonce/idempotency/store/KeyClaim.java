@@ -3,7 +3,7 @@ package org.justonce.idempotency.store;
 import java.time.Duration;
 import org.justonce.idempotency.RecordId;
 import org.justonce.idempotency.key.Fingerprint;
-import org.justonce.log.Log;
+import org.justonce.platform.Log;
 import org.justonce.sql.Identifiers;
 
 /**

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.justonce.container.NodeSingleton;
 import org.justonce.log.CallContext;
-import org.justonce.log.Log;
+import org.justonce.platform.Log;
 
 /**
  * The leased keys whose operations run on this node. All are renewed together, over one connection:

@@ -7,11 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import javax.sql.DataSource;
-import org.justonce.dialect.SqlChange;
 import org.justonce.dialect.SqlQuery;
 import org.justonce.idempotency.IdempotencyRecord;
 import org.justonce.idempotency.RecordId;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
+import org.justonce.platform.SqlChange;
 
 /**
  * Reads and writes one idempotency record by JDBC, where {@link JpaIdempotencyStore} cannot use the

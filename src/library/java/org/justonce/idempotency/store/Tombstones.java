@@ -7,11 +7,11 @@ import java.util.Optional;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.container.NodeSingleton;
 import org.justonce.dialect.PurgeRule;
-import org.justonce.dialect.SqlChange;
 import org.justonce.dialect.SqlQuery;
 import org.justonce.idempotency.DownstreamKey;
 import org.justonce.idempotency.RecordId;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
+import org.justonce.platform.SqlChange;
 
 /**
  * Keeps the hashes of completed idempotency keys longer than their records, so that a late retry is

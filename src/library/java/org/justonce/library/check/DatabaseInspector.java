@@ -4,7 +4,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import org.justonce.dialect.SqlQuery;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 import org.justonce.transaction.MixedResources;
 
 /**

@@ -18,9 +18,9 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.container.SetupException;
 import org.justonce.dialect.StoreFailure;
 import org.justonce.library.HostApplication;
-import org.justonce.log.Log;
 import org.justonce.messaging.maintenance.MessageEntities;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
+import org.justonce.platform.Log;
 
 /**
  * Fails the start of an application that lacks tables, JPA entities or Jakarta REST providers that

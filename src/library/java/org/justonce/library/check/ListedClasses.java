@@ -13,7 +13,7 @@ import org.justonce.idempotency.IdempotencyFilter;
 import org.justonce.library.AnnotatedOperations;
 import org.justonce.library.HostApplication;
 import org.justonce.library.LibraryFeature;
-import org.justonce.log.Log;
+import org.justonce.platform.Log;
 
 /** Finds the library's REST providers that an {@link Application} neither loads nor lists. */
 final class ListedClasses {

@@ -5,7 +5,7 @@ import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.justonce.log.Log;
+import org.justonce.platform.Log;
 
 /**
  * Checks at the start that another product has the members that Justonce uses by reflection. It

@@ -9,7 +9,7 @@ import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.lang.reflect.Method;
 import java.util.Optional;
 import org.justonce.library.HostApplication;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 import org.justonce.sql.LayersUnit;
 
 /** Keeps the {@link BeanCallTracker} of each idempotent request in its JTA transaction. */

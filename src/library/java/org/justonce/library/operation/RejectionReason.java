@@ -2,7 +2,7 @@ package org.justonce.library.operation;
 
 import jakarta.ws.rs.core.Response;
 import java.lang.reflect.Method;
-import org.justonce.log.Log;
+import org.justonce.platform.Log;
 import org.justonce.platform.Problem;
 import org.justonce.problem.AnswerException;
 

@@ -14,17 +14,17 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
-import org.justonce.http.EffectCheck;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.library.HostApplication;
 import org.justonce.library.SessionBeans;
-import org.justonce.log.Log;
+import org.justonce.platform.CommonProblem;
+import org.justonce.platform.Database;
+import org.justonce.platform.EffectCheck;
 import org.justonce.platform.FailureAnswer;
+import org.justonce.platform.Log;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
 import org.justonce.problem.AnswerException;
-import org.justonce.problem.CommonProblem;
-import org.justonce.sql.Database;
 
 /**
  * The state of the idempotent resource method that the current request was routed to. Decides

@@ -3,7 +3,7 @@ package org.justonce.library.operation;
 import jakarta.persistence.PersistenceException;
 import java.util.OptionalLong;
 import org.justonce.library.check.InnoDbCheck;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 import org.justonce.transaction.MixedResources;
 
 /**

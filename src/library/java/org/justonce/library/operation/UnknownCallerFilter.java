@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 import org.justonce.http.KeyHeader;
 import org.justonce.idempotency.IdempotencyFilter;
 import org.justonce.idempotency.Idempotent;
-import org.justonce.library.AnnotatedOperations;
 import org.justonce.idempotency.ResponseRecorder;
+import org.justonce.library.AnnotatedOperations;
 import org.justonce.library.WebModuleSetup;
 import org.justonce.platform.CallerTenant;
 

@@ -25,7 +25,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import javax.naming.NamingException;
-import org.justonce.log.Log;
 import org.justonce.messaging.ConsumedQueue;
 import org.justonce.messaging.DeadLetter;
 import org.justonce.messaging.DeadLetterId;
@@ -36,6 +35,7 @@ import org.justonce.messaging.incoming.MessageText;
 import org.justonce.messaging.jms.BrokerSession;
 import org.justonce.messaging.jms.ConnectionFactoryLookup;
 import org.justonce.messaging.jms.Destinations;
+import org.justonce.platform.Log;
 import org.justonce.platform.ProblemException;
 
 /**

@@ -24,8 +24,8 @@ import org.justonce.messaging.incoming.DeclaredCharset;
 import org.justonce.messaging.incoming.MessageOrigin;
 import org.justonce.messaging.incoming.ReceivedEvent;
 import org.justonce.messaging.jms.SendLimit;
+import org.justonce.platform.CommonProblem;
 import org.justonce.platform.ProblemException;
-import org.justonce.problem.CommonProblem;
 import org.justonce.sql.Identifiers;
 
 /** Resends a dead letter in its original form, without the properties that the broker added. */

@@ -16,7 +16,7 @@ import org.justonce.messaging.MessageIdReusedException;
 import org.justonce.messaging.UnusableMessageException;
 import org.justonce.metrics.Outcome;
 import org.justonce.metrics.Outcomes;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 import org.justonce.sql.LayersUnit;
 
 /** The table of {@link InboxEntry} rows, whose primary key tells a new message from a duplicate. */

@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.justonce.log.Log;
+import org.justonce.platform.Log;
 import org.justonce.sql.Identifiers;
 
 /** A JMS session that sends in local transactions, if its factory allows. Not thread-safe. */

@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
 import org.eclipse.microprofile.config.ConfigProvider;
-import org.justonce.log.Log;
 import org.justonce.messaging.jms.Destinations;
+import org.justonce.platform.Log;
 import org.justonce.text.Sha256;
 
 /**

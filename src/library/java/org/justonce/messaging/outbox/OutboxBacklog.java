@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.justonce.messaging.WaitingEvent;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 
 /**
  * Finds the outbox events that can be sent next. A stream is a sequence of events that must be sent

@@ -17,7 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.justonce.messaging.WaitingEvent;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 import org.justonce.sql.LayersUnit;
 import org.justonce.sql.StoredInstant;
 

@@ -15,11 +15,11 @@ import java.time.Instant;
 import java.util.Optional;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.background.PeriodicWork;
-import org.justonce.log.Log;
 import org.justonce.messaging.jms.Destinations;
 import org.justonce.messaging.jms.TransactedSender;
 import org.justonce.metrics.Figures;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
+import org.justonce.platform.Log;
 import org.justonce.sql.Identifiers;
 import org.justonce.throttle.Pace;
 

@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.justonce.dialect.StoreFailure;
 import org.justonce.log.CallContext;
-import org.justonce.log.Log;
 import org.justonce.messaging.WaitingEvent;
 import org.justonce.messaging.jms.TransactedSender;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
+import org.justonce.platform.Log;
 import org.justonce.throttle.Pace;
 
 /** One relay of a node: claims streams of the outbox, sends them, and marks what was sent. */

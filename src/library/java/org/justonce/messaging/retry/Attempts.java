@@ -2,7 +2,7 @@ package org.justonce.messaging.retry;
 
 import org.justonce.dialect.StoreFailure;
 import org.justonce.messaging.MessageIdReusedException;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 
 /**
  * The attempts of one delivery. A message is not to blame for a database that is down, takes no

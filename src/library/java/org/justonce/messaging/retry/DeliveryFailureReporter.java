@@ -3,7 +3,6 @@ package org.justonce.messaging.retry;
 import jakarta.jms.Message;
 import java.util.Optional;
 import org.justonce.log.CallContext;
-import org.justonce.log.Log;
 import org.justonce.messaging.DeliveryFailedException;
 import org.justonce.messaging.IdempotentReceiver;
 import org.justonce.messaging.MessageIdReusedException;
@@ -12,6 +11,7 @@ import org.justonce.messaging.inbox.CommitGuard;
 import org.justonce.messaging.inbox.MessageOutcome;
 import org.justonce.messaging.incoming.MessageIdentity;
 import org.justonce.metrics.Outcomes;
+import org.justonce.platform.Log;
 
 /** Stores, counts and logs why a message delivery has failed. */
 public record DeliveryFailureReporter(MessageFailures failures, Outcomes outcomes) {

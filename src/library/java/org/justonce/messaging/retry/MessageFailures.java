@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.justonce.dialect.SqlChange;
 import org.justonce.messaging.DeadLetter;
 import org.justonce.messaging.Delivery;
 import org.justonce.messaging.MessageFailure;
 import org.justonce.messaging.incoming.MessageIdentity;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
+import org.justonce.platform.SqlChange;
 import org.justonce.sql.LayersUnit;
 import org.justonce.sql.PostponedChanges;
 

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
-import org.justonce.log.Log;
+import org.justonce.platform.Log;
 import org.justonce.sql.StoreProbe;
 
 /**

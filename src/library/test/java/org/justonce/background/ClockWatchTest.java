@@ -12,7 +12,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 import org.justonce.sql.StoredInstant;
 
 /** A node whose clock is behind, before it serves. */

@@ -14,8 +14,8 @@ import org.justonce.fixture.OnEachDatabase;
 import org.justonce.fixture.TestDatabase;
 import org.justonce.idempotency.administration.FailFastSettings;
 import org.justonce.idempotency.administration.JpaFailFastSettings;
+import org.justonce.platform.CommonProblem;
 import org.justonce.platform.ProblemException;
-import org.justonce.problem.CommonProblem;
 
 /** When protected operations are closed, and when they open again, on any database. */
 @OnEachDatabase

@@ -23,9 +23,9 @@ import org.justonce.http.SecondAttempt;
 import org.justonce.idempotency.FakeExchange.Received;
 import org.justonce.idempotency.store.IdempotencyStore;
 import org.justonce.idempotency.store.PostponedWritesFailedException;
+import org.justonce.platform.CommonProblem;
 import org.justonce.platform.Problem;
 import org.justonce.problem.AnswerException;
-import org.justonce.problem.CommonProblem;
 
 /** Tests what a caller is told when the database fails during its request. */
 @OnEachDatabase

@@ -47,8 +47,8 @@ import org.justonce.idempotency.store.RunningKeys;
 import org.justonce.idempotency.store.StoredResponse;
 import org.justonce.metrics.Outcome;
 import org.justonce.metrics.Outcomes;
+import org.justonce.platform.Database;
 import org.justonce.platform.ProblemException;
-import org.justonce.sql.Database;
 
 /**
  * The idempotency layer of one node without a server: the real filters, cache and store, wired by

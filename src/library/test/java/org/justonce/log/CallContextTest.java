@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.fixture.LoggedLines;
+import org.justonce.platform.Log;
 import org.justonce.text.Sha256;
 
 /** The fields of a line, as the log writes them. */

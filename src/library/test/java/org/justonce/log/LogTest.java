@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.fixture.LoggedLines;
+import org.justonce.platform.Log;
 
 class LogTest {
 

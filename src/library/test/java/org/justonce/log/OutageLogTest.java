@@ -21,6 +21,7 @@ import javax.transaction.xa.XAException;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.justonce.fixture.LoggedLines;
+import org.justonce.platform.Log;
 
 /** Tests which lines an outage leaves in the log, and that defects keep their stack traces. */
 class OutageLogTest {

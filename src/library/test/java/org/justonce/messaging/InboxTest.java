@@ -29,7 +29,7 @@ import org.justonce.fixture.TestDatabase;
 import org.justonce.messaging.inbox.InboxStore;
 import org.justonce.messaging.inbox.InboxTransaction;
 import org.justonce.messaging.maintenance.MessagePurge;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 import org.justonce.sql.Purge;
 
 /** What the inbox promises, on any database. The effect is a product of the message's name. */

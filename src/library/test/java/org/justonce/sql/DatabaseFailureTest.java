@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.dialect.SqlDialect;
 import org.justonce.dialect.SqlFailures;
 import org.justonce.dialect.StoreFailure;
+import org.justonce.platform.Database;
 
 class DatabaseFailureTest {
 

@@ -7,6 +7,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.justonce.fixture.OnPostgres;
 import org.justonce.fixture.TestDatabase;
+import org.justonce.platform.Database;
 
 @OnPostgres
 class DatabasePostgresTest {

@@ -16,10 +16,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.justonce.dialect.Claim;
 import org.justonce.dialect.Inserted;
-import org.justonce.dialect.SqlChange;
 import org.justonce.dialect.StoreFailure;
 import org.justonce.fixture.OnEachDatabase;
 import org.justonce.fixture.TestDatabase;
+import org.justonce.platform.Database;
+import org.justonce.platform.SqlChange;
 
 /** What the statements beside JPA promise, on any database. */
 @OnEachDatabase

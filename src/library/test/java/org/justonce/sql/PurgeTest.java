@@ -13,6 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.justonce.dialect.PurgeRule;
 import org.justonce.dialect.PurgedBatch;
+import org.justonce.platform.Database;
 
 /** A run over batches that end as the test says. */
 class PurgeTest {

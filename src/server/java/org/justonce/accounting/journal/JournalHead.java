@@ -3,7 +3,7 @@ package org.justonce.accounting.journal;
 import java.sql.Date;
 import java.time.Instant;
 import java.time.LocalDate;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 import org.justonce.sql.StoredInstant;
 
 /**

@@ -21,10 +21,10 @@ import org.justonce.accounting.report.ReportPeriod;
 import org.justonce.business.BusinessTime;
 import org.justonce.business.TenantScope;
 import org.justonce.dialect.SqlQuery;
-import org.justonce.log.Log;
+import org.justonce.platform.Database;
+import org.justonce.platform.Log;
 import org.justonce.platform.ProblemException;
 import org.justonce.recovery.Recovery;
-import org.justonce.sql.Database;
 import org.justonce.sql.ListQuery;
 import org.justonce.sql.StoredInstant;
 

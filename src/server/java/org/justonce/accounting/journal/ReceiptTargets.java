@@ -13,7 +13,7 @@ import org.justonce.payment.receipt.Payment;
 import org.justonce.payment.receipt.Receipt;
 import org.justonce.payment.receipt.ReceiptPart;
 import org.justonce.payment.receipt.Reversal;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 import org.justonce.sql.Identifiers;
 
 /**

@@ -5,7 +5,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import org.justonce.payment.Arrival;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 import org.justonce.sql.StoredInstant;
 
 /** Reads, for the journal, the refunds and disputes whose payment is unknown or dismissed. */

@@ -8,7 +8,7 @@ import org.justonce.dialect.SqlQuery;
 import org.justonce.payment.hold.AuthorizationStatus;
 import org.justonce.payment.hold.AuthorizationView;
 import org.justonce.payment.receipt.OrderBalance;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 
 /**
  * The part of an order's write-off that has no journal entry yet.

@@ -10,7 +10,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.justonce.business.TenantScope;
 import org.justonce.payment.receipt.ReferenceLinks;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 import org.justonce.sql.ListQuery;
 
 /**

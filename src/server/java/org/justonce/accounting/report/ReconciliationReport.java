@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import org.justonce.business.TenantScope;
 import org.justonce.node.paging.ListCursor;
 import org.justonce.payment.receipt.OrderBalance;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 
 /**
  * The daily reconciliation report: sums by provider and currency, to compare with the providers'

@@ -6,8 +6,8 @@ import java.util.stream.Stream;
 import org.justonce.business.BusinessTime;
 import org.justonce.business.TenantScope;
 import org.justonce.node.paging.QueryParameter;
+import org.justonce.platform.CommonProblem;
 import org.justonce.platform.ProblemException;
-import org.justonce.problem.CommonProblem;
 
 /** The tenant and the days of a reconciliation report, in the business time zone, inclusive. */
 public record ReportPeriod(LocalDate from, LocalDate to, TenantScope tenant) {

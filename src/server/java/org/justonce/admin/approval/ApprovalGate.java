@@ -12,6 +12,7 @@ import org.justonce.order.plan.Plan;
 import org.justonce.order.plan.PlanResult;
 import org.justonce.order.query.OrderQueries;
 import org.justonce.order.query.PaymentQueries;
+import org.justonce.platform.Database;
 import org.justonce.platform.ProblemException;
 import org.justonce.refund.RefundKey;
 import org.justonce.security.ApiClient;
@@ -20,7 +21,6 @@ import org.justonce.security.AuditAction;
 import org.justonce.security.AuditedMoney;
 import org.justonce.security.AuditedMoney.Outcome;
 import org.justonce.security.CurrentCaller;
-import org.justonce.sql.Database;
 
 /**
  * The only place that executes operators' money commands. It has each command planned under its

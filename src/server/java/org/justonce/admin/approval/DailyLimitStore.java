@@ -6,8 +6,8 @@ import java.util.HashMap;
 import java.util.Map;
 import org.justonce.container.NodeSingleton;
 import org.justonce.order.plan.MoneyAtRisk;
+import org.justonce.platform.Database;
 import org.justonce.security.ApiClient;
-import org.justonce.sql.Database;
 import org.justonce.sql.Identifiers;
 
 /**

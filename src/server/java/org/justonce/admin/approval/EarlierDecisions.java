@@ -3,8 +3,8 @@ package org.justonce.admin.approval;
 import org.justonce.order.plan.MoneyAtRisk;
 import org.justonce.payment.Decision;
 import org.justonce.payment.receipt.ReferenceLinks;
+import org.justonce.platform.Database;
 import org.justonce.refund.Refund;
-import org.justonce.sql.Database;
 
 /** Sums what operators have decided before, so that small steps cannot evade the threshold. */
 record EarlierDecisions(Database database) {

@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.justonce.node.json.RequestDocument;
 import org.justonce.node.json.RequestDocumentReader;
+import org.justonce.platform.CommonProblem;
 import org.justonce.platform.ProblemException;
-import org.justonce.problem.CommonProblem;
 
 /**
  * What a resource method reads of a request. All else is rejected, because an ignored filter lists

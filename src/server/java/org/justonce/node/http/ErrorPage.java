@@ -7,12 +7,12 @@ import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.regex.Pattern;
-import org.justonce.http.EffectCheck;
 import org.justonce.http.KeyHeader;
-import org.justonce.log.Log;
+import org.justonce.platform.CommonProblem;
+import org.justonce.platform.EffectCheck;
+import org.justonce.platform.Log;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemType;
-import org.justonce.problem.CommonProblem;
 
 /**
  * Replaces the server's error pages with problem responses that reveal no exception. It serves

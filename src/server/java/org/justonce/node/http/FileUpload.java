@@ -8,8 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.justonce.http.RequestBody;
+import org.justonce.platform.CommonProblem;
 import org.justonce.platform.ProblemException;
-import org.justonce.problem.CommonProblem;
 
 /** Keeps the request body of a {@link FileBody} resource method in a temporary file. */
 public final class FileUpload {

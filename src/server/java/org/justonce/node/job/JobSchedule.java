@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.justonce.background.PeriodicWork;
 import org.justonce.background.WakeUp;
-import org.justonce.log.Log;
+import org.justonce.platform.Log;
 
 /**
  * The CDI event that a bean observes to declare its periodic jobs. It is fired once on each node,

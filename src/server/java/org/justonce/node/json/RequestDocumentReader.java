@@ -10,8 +10,8 @@ import java.io.InputStream;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Type;
 import org.justonce.container.NodeSingleton;
+import org.justonce.platform.CommonProblem;
 import org.justonce.platform.ProblemException;
-import org.justonce.problem.CommonProblem;
 import org.justonce.text.StrictJson;
 
 /** Reads a request body as a {@link RequestDocument}; 400 {@code malformed-request} otherwise. */

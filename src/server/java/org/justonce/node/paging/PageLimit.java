@@ -1,7 +1,7 @@
 package org.justonce.node.paging;
 
+import org.justonce.platform.CommonProblem;
 import org.justonce.platform.ProblemException;
-import org.justonce.problem.CommonProblem;
 
 /** How many items of a list a caller wants at once: 1 to 200, 50 without a word. */
 public final class PageLimit {

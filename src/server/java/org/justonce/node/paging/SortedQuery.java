@@ -12,8 +12,8 @@ import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import org.justonce.dialect.SqlQuery;
 import org.justonce.node.json.Nfc;
+import org.justonce.platform.Database;
 import org.justonce.platform.ProblemException;
-import org.justonce.sql.Database;
 import org.justonce.sql.ListQuery;
 
 /** A {@link ListQuery} of one table, with the filters and sort orders of the console's lists. */

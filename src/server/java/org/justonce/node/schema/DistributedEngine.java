@@ -5,7 +5,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Optional;
-import org.justonce.log.Log;
+import org.justonce.platform.Log;
 
 /** Recognises distributed databases, which the driver reports as PostgreSQL. */
 final class DistributedEngine {

@@ -4,7 +4,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
 import javax.sql.DataSource;
-import org.justonce.log.Log;
+import org.justonce.platform.Log;
 
 /** Builds the advice for an operator when PostgreSQL denies a migration for lack of privileges. */
 final class MissingPrivilege {

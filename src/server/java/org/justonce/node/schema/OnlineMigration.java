@@ -12,7 +12,7 @@ import org.flywaydb.core.api.callback.BaseCallback;
 import org.flywaydb.core.api.callback.Context;
 import org.flywaydb.core.api.callback.Event;
 import org.flywaydb.core.api.exception.FlywayBlockStatementExecutionException;
-import org.justonce.log.Log;
+import org.justonce.platform.Log;
 
 /**
  * A Flyway callback that keeps PostgreSQL migrations from blocking writers, however long they take.

@@ -12,8 +12,8 @@ import javax.naming.InitialContext;
 import javax.naming.NamingException;
 import javax.sql.DataSource;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
-import org.justonce.log.Log;
 import org.justonce.node.job.JobSchedule;
+import org.justonce.platform.Log;
 
 /**
  * Reopens the embedded Derby database after a full disk has made it read-only. Derby shuts down

@@ -7,8 +7,8 @@ import jakarta.transaction.Transactional;
 import java.sql.Connection;
 import java.sql.SQLException;
 import org.justonce.node.Configured;
+import org.justonce.platform.Database;
 import org.justonce.setting.Setting;
-import org.justonce.sql.Database;
 
 /**
  * Reads how the database replicates.

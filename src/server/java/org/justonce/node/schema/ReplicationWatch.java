@@ -6,9 +6,9 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.HealthCheckResponseBuilder;
-import org.justonce.log.Log;
 import org.justonce.metrics.Figures;
 import org.justonce.node.job.JobSchedule;
+import org.justonce.platform.Log;
 
 /** Reports when a failover could lose commits, and when commits wait for a standby. */
 @ApplicationScoped

@@ -24,10 +24,10 @@ import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.MigrationInfo;
 import org.flywaydb.core.api.MigrationVersion;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
-import org.justonce.log.Log;
 import org.justonce.node.LoopbackListeners;
 import org.justonce.node.WorkAtStart;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
+import org.justonce.platform.Log;
 
 /**
  * Brings the schema to this version before anything else runs, and checks that the entities fit it.

@@ -12,9 +12,9 @@ import org.flywaydb.core.api.configuration.FluentConfiguration;
 import org.flywaydb.database.postgresql.PostgreSQLConfigurationExtension;
 import org.justonce.dialect.SqlDialect;
 import org.justonce.dialect.StoreFailure;
-import org.justonce.log.Log;
 import org.justonce.node.WorkAtStart;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
+import org.justonce.platform.Log;
 
 /**
  * Applies migrations to a database that is in use.

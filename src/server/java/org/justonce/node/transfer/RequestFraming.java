@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.justonce.http.KeyHeader;
-import org.justonce.log.Log;
+import org.justonce.platform.Log;
 
 /**
  * Keeps a body from being parsed as the next request, if a proxy and the server disagree on its

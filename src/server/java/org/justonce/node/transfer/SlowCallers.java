@@ -22,12 +22,12 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.eclipse.microprofile.metrics.Metadata;
 import org.justonce.container.NodeSingleton;
-import org.justonce.log.Log;
 import org.justonce.metrics.Figures;
 import org.justonce.metrics.Meters;
 import org.justonce.node.Configured;
 import org.justonce.node.job.JobSchedule;
 import org.justonce.node.transfer.Transfer.Wait;
+import org.justonce.platform.Log;
 import org.justonce.setting.Setting;
 
 /**

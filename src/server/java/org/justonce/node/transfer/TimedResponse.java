@@ -8,7 +8,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
-import org.justonce.log.Log;
+import org.justonce.platform.Log;
 
 /** A response that is written through its request's {@link Transfer}. */
 final class TimedResponse extends HttpServletResponseWrapper {

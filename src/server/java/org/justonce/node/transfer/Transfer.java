@@ -4,9 +4,9 @@ import jakarta.servlet.ServletRequest;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import org.justonce.platform.CommonProblem;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
-import org.justonce.problem.CommonProblem;
 
 /**
  * The time that one request spends waiting for its caller, to receive the body or to send the

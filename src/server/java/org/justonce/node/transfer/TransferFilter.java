@@ -9,8 +9,8 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
-import org.justonce.log.Log;
 import org.justonce.node.http.ProblemResponse;
+import org.justonce.platform.Log;
 import org.justonce.platform.Problem;
 
 /**

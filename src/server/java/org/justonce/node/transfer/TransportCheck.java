@@ -9,7 +9,7 @@ import jakarta.enterprise.event.Observes;
 import jakarta.servlet.ServletContext;
 import java.util.ArrayList;
 import java.util.List;
-import org.justonce.log.Log;
+import org.justonce.platform.Log;
 
 /**
  * Warns at the start if {@link ConnectionAborter} or {@link ReceivedHead} cannot work on this Open

@@ -7,13 +7,13 @@ import jakarta.ws.rs.container.ContainerRequestContext;
 import java.io.IOException;
 import java.util.Optional;
 import org.justonce.business.TenantScope;
-import org.justonce.log.Log;
 import org.justonce.node.json.RequestDocument;
 import org.justonce.order.OrderService;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Door;
 import org.justonce.payment.PaymentFact;
 import org.justonce.platform.CallerTenant;
+import org.justonce.platform.Log;
 import org.justonce.text.StrictJson;
 
 /**

@@ -18,7 +18,7 @@ import org.justonce.node.json.Nfc;
 import org.justonce.order.Order;
 import org.justonce.order.OrderStore;
 import org.justonce.order.search.MetadataIndex;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 import org.justonce.text.StrictJson;
 
 /**

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.justonce.dialect.SqlQuery;
 import org.justonce.payment.receipt.PaymentStore;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 import org.justonce.sql.Identifiers;
 import org.justonce.text.StrictJson;
 

@@ -1,9 +1,9 @@
 package org.justonce.order.event;
 
 import java.util.List;
-import org.justonce.dialect.SqlChange;
 import org.justonce.messaging.WaitingEvent;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
+import org.justonce.platform.SqlChange;
 
 /** Queues a tenant's order events for delivery to its outbound webhooks. */
 public interface WebhookEventQueue {

@@ -12,16 +12,16 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.justonce.background.SparingLook;
 import org.justonce.log.CallContext;
-import org.justonce.log.Log;
 import org.justonce.node.Configured;
 import org.justonce.node.job.JobSchedule;
 import org.justonce.order.DeadlineService;
 import org.justonce.order.OrderService;
 import org.justonce.order.query.OrderQueries;
 import org.justonce.order.query.OverdueOrder;
+import org.justonce.platform.Database;
+import org.justonce.platform.Log;
 import org.justonce.recovery.RecoveryMonitor;
 import org.justonce.setting.Setting;
-import org.justonce.sql.Database;
 
 /**
  * The periodic jobs that expire unpaid orders and announce overdue invoices, with one transaction

@@ -24,9 +24,9 @@ import org.justonce.payment.receipt.Payment;
 import org.justonce.payment.receipt.PaymentStore;
 import org.justonce.payment.receipt.ReceiptStore;
 import org.justonce.payment.receipt.Refundable;
+import org.justonce.platform.Database;
 import org.justonce.platform.ProblemException;
 import org.justonce.recovery.Recoveries;
-import org.justonce.sql.Database;
 import org.justonce.sql.Identifiers;
 import org.justonce.sql.ListQuery;
 

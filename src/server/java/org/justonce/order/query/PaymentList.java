@@ -19,9 +19,9 @@ import org.justonce.node.paging.TimeSlice;
 import org.justonce.payment.Decision;
 import org.justonce.payment.receipt.Payment;
 import org.justonce.payment.receipt.PaymentView;
+import org.justonce.platform.Database;
 import org.justonce.platform.ProblemException;
 import org.justonce.security.CurrentCaller;
-import org.justonce.sql.Database;
 import org.justonce.sql.Identifiers;
 
 /** Lists payments for the admin API and the console. */

@@ -13,7 +13,7 @@ import org.justonce.payment.receipt.PaymentStore;
 import org.justonce.payment.receipt.PaymentView;
 import org.justonce.payment.receipt.Receipt;
 import org.justonce.payment.receipt.ReceiptStore;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 import org.justonce.sql.Identifiers;
 
 /** Looks up payments of any tenant for operators. Transaction: required; takes no locks. */

@@ -10,9 +10,9 @@ import org.justonce.payment.receipt.Payment;
 import org.justonce.payment.receipt.PaymentView;
 import org.justonce.payment.receipt.ReceiptRows;
 import org.justonce.payment.receipt.ReferenceLinks;
+import org.justonce.platform.Database;
 import org.justonce.security.ApiClient;
 import org.justonce.security.CurrentCaller;
-import org.justonce.sql.Database;
 import org.justonce.sql.Identifiers;
 import org.justonce.sql.ListQuery;
 

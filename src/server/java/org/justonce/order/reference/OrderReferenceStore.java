@@ -4,11 +4,11 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
 import org.justonce.dialect.Inserted;
-import org.justonce.dialect.SqlChange;
 import org.justonce.dialect.SqlQuery;
 import org.justonce.order.command.PlaceOrder;
 import org.justonce.order.id.OrderIds;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
+import org.justonce.platform.SqlChange;
 
 /**
  * Stores shops' order numbers. For each tenant and number, at most one order is unpaid or paid

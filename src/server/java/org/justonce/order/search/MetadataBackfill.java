@@ -11,11 +11,11 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.justonce.dialect.SqlChange;
 import org.justonce.dialect.SqlQuery;
 import org.justonce.node.json.StoredJson;
 import org.justonce.node.paging.ListCursor;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
+import org.justonce.platform.SqlChange;
 import org.justonce.sql.ListQuery;
 
 /**

@@ -12,12 +12,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.justonce.container.NodeSingleton;
-import org.justonce.dialect.SqlChange;
 import org.justonce.node.Configured;
 import org.justonce.node.paging.SortedQuery;
 import org.justonce.platform.FieldError;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
+import org.justonce.platform.SqlChange;
 import org.justonce.setting.Setting;
 
 /**

@@ -7,9 +7,9 @@ import jakarta.transaction.Transactional;
 import java.time.Duration;
 import java.util.List;
 import org.justonce.background.WakeUp;
-import org.justonce.log.Log;
 import org.justonce.node.job.JobSchedule;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
+import org.justonce.platform.Log;
 
 /**
  * Corrects PostgreSQL's count of reserved units from the order lines (ADR 44). The count misses

@@ -17,7 +17,7 @@ import org.justonce.catalogue.StockLevel;
 import org.justonce.catalogue.StockLevels;
 import org.justonce.dialect.SqlQuery;
 import org.justonce.node.job.JobSchedule;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 
 /**
  * Derives the available, reserved and sold units of products from their orders.

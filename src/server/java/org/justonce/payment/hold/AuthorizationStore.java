@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.justonce.container.NodeSingleton;
 import org.justonce.payment.PaymentFact;
 import org.justonce.payment.reversal.PaymentReversalFact;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 import org.justonce.sql.LayersUnit;
 import org.justonce.sql.StoredInstant;
 

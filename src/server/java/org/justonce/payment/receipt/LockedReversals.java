@@ -7,7 +7,7 @@ import org.justonce.payment.reversal.PaymentReversal;
 import org.justonce.payment.reversal.PaymentReversalFact;
 import org.justonce.payment.reversal.PaymentReversalStore;
 import org.justonce.payment.reversal.RefundStatus;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 
 /**
  * Changes the refunds and disputes of a {@link LockedReceipt}. Each change shows in {@link

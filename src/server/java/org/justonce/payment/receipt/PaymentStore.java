@@ -15,7 +15,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.justonce.container.NodeSingleton;
 import org.justonce.dialect.Inserted;
-import org.justonce.dialect.SqlChange;
 import org.justonce.node.json.Nfc;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Door;
@@ -23,7 +22,8 @@ import org.justonce.payment.PaymentConfirmation;
 import org.justonce.payment.PaymentFact;
 import org.justonce.payment.PaymentProblem;
 import org.justonce.payment.ProviderTenants;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
+import org.justonce.platform.SqlChange;
 import org.justonce.sql.Identifiers;
 import org.justonce.sql.LayersUnit;
 

@@ -15,7 +15,7 @@ import org.justonce.payment.PaymentConfirmation;
 import org.justonce.payment.hold.AuthorizationStore;
 import org.justonce.payment.reversal.PaymentReversalFact.State;
 import org.justonce.payment.reversal.RefundStatus;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 
 /**
  * Reads a receipt's refunds and disputes, in a fixed number of queries that wait for no lock. The

@@ -2,7 +2,7 @@ package org.justonce.payment.receipt;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 
 /**
  * Finds the payment rows of a receipt, as copies that JPA does not manage. It waits for no lock.

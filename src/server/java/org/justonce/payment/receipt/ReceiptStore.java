@@ -15,7 +15,7 @@ import org.justonce.payment.PaymentFact;
 import org.justonce.payment.receipt.OrderReceipts.Allocation;
 import org.justonce.payment.receipt.OrderReceipts.UnmatchedReversal;
 import org.justonce.payment.reversal.PaymentReversalStore;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 import org.justonce.sql.Identifiers;
 
 /**

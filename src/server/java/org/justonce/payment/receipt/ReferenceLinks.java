@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.justonce.dialect.SqlChange;
 import org.justonce.node.json.Nfc;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
+import org.justonce.platform.SqlChange;
 
 /**
  * Finds the rows that are linked by provider reference instead of by id. Release 1.1.0 wrote only

@@ -11,7 +11,7 @@ import org.justonce.container.NodeSingleton;
 import org.justonce.node.json.Nfc;
 import org.justonce.payment.PaymentFact;
 import org.justonce.payment.reversal.PaymentReversalFact.Kind;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 import org.justonce.sql.Identifiers;
 import org.justonce.sql.LayersUnit;
 

@@ -15,10 +15,10 @@ import org.justonce.order.ProviderWait;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.PaymentFact;
 import org.justonce.payment.receipt.OrderBalance;
+import org.justonce.platform.Database;
 import org.justonce.provider.PaymentEvent;
 import org.justonce.provider.ProviderLookups.PaymentState;
 import org.justonce.provider.ProviderPayment;
-import org.justonce.sql.Database;
 import org.justonce.sql.StoredInstant;
 
 /**

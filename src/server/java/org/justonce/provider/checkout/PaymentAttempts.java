@@ -5,7 +5,7 @@ import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import java.util.List;
 import org.justonce.payment.Arrival;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 
 /** Lets operators list and end the payment attempts of an order. */
 @ApplicationScoped

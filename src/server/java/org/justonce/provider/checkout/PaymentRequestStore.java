@@ -9,8 +9,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.justonce.order.ProviderWait;
+import org.justonce.platform.Database;
 import org.justonce.provider.ProviderPayment;
-import org.justonce.sql.Database;
 import org.justonce.sql.Identifiers;
 import org.justonce.sql.StoredInstant;
 

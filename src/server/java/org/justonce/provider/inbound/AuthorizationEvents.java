@@ -11,12 +11,12 @@ import org.justonce.payment.PaymentFact;
 import org.justonce.payment.hold.AuthorizationFact;
 import org.justonce.payment.hold.AuthorizationStatus;
 import org.justonce.payment.reversal.PaymentReversalFact;
+import org.justonce.platform.Database;
 import org.justonce.provider.PaymentEvent;
 import org.justonce.provider.PaymentEventReader;
 import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.PaymentProviders;
 import org.justonce.provider.checkout.CheckoutSessionStore;
-import org.justonce.sql.Database;
 
 /** Applies providers' events to card authorization holds, in the caller's transaction. */
 @NodeSingleton

@@ -14,9 +14,9 @@ import org.justonce.node.job.JobSchedule;
 import org.justonce.order.id.OrderIds;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Door;
+import org.justonce.platform.Database;
 import org.justonce.provider.PaymentEvent;
 import org.justonce.provider.PaymentEventReader;
-import org.justonce.sql.Database;
 import org.justonce.sql.StoredInstant;
 
 /**

@@ -4,7 +4,7 @@ import jakarta.inject.Inject;
 import java.time.Instant;
 import java.util.Optional;
 import org.justonce.container.NodeSingleton;
-import org.justonce.log.Log;
+import org.justonce.platform.Log;
 import org.justonce.provider.MovementTime;
 import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.PaymentProviders;

@@ -11,12 +11,12 @@ import org.justonce.payment.PaymentFact;
 import org.justonce.payment.hold.AuthorizationStore;
 import org.justonce.payment.reversal.PaymentReversalFact;
 import org.justonce.payment.reversal.PaymentReversalStore;
+import org.justonce.platform.Database;
 import org.justonce.provider.PaymentEvent;
 import org.justonce.provider.PaymentEventReader;
 import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.PaymentProviders;
 import org.justonce.provider.ProviderAccountStore;
-import org.justonce.sql.Database;
 
 /**
  * Decides who owns an event when other applications, or several configured providers, share one

@@ -7,10 +7,10 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.justonce.platform.Database;
 import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.ProviderAccountStore;
 import org.justonce.provider.checkout.CheckoutSessionStore;
-import org.justonce.sql.Database;
 
 /**
  * Finds the work that is due at a provider, and stores it in {@link WorkItemStore}. The work is

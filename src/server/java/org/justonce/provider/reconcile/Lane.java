@@ -5,7 +5,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import org.justonce.log.CallContext;
-import org.justonce.log.Log;
+import org.justonce.platform.Log;
 
 /**
  * The worker threads of one provider on this node, so that no provider waits for another. At most

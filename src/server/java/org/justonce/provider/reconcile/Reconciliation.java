@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.Optional;
 import org.justonce.container.NodeSingleton;
 import org.justonce.log.CallContext;
-import org.justonce.log.Log;
+import org.justonce.platform.Log;
 import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.PaymentProviders;
 import org.justonce.provider.ProviderAccountStore;

@@ -11,10 +11,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.justonce.dialect.SqlQuery;
-import org.justonce.log.Log;
+import org.justonce.platform.Database;
+import org.justonce.platform.Log;
 import org.justonce.provider.Backoff;
 import org.justonce.setting.Setting;
-import org.justonce.sql.Database;
 import org.justonce.sql.Identifiers;
 import org.justonce.sql.StoredInstant;
 

@@ -32,9 +32,9 @@ import org.justonce.payment.reversal.PaymentReversal;
 import org.justonce.payment.reversal.PaymentReversalFact;
 import org.justonce.payment.reversal.PaymentReversalFact.Change;
 import org.justonce.payment.reversal.PaymentReversalStore;
+import org.justonce.platform.Database;
 import org.justonce.refund.Refund;
 import org.justonce.refund.RefundStore;
-import org.justonce.sql.Database;
 import org.justonce.sql.StoredInstant;
 
 /**

@@ -23,9 +23,9 @@ import org.justonce.payment.reversal.PaymentReversalFact;
 import org.justonce.payment.reversal.PaymentReversalFact.Change;
 import org.justonce.payment.reversal.PaymentReversalStore;
 import org.justonce.payment.reversal.RefundStatus;
+import org.justonce.platform.Database;
 import org.justonce.refund.Refund;
 import org.justonce.refund.RefundStore;
-import org.justonce.sql.Database;
 import org.justonce.sql.StoredInstant;
 
 /** The steps that book a requested refund's result, whoever tells it. Transaction: the caller's. */

@@ -46,6 +46,7 @@ import org.justonce.payment.receipt.ReceiptStore;
 import org.justonce.payment.receipt.Refundable;
 import org.justonce.payment.receipt.ReportedRefund;
 import org.justonce.payment.reversal.RefundStatus;
+import org.justonce.platform.Database;
 import org.justonce.platform.ProblemException;
 import org.justonce.refund.Refund;
 import org.justonce.refund.RefundKey;
@@ -55,7 +56,6 @@ import org.justonce.refund.RefundResult;
 import org.justonce.refund.RefundStore;
 import org.justonce.refund.RefundView;
 import org.justonce.refund.booking.RefundOutcomeService;
-import org.justonce.sql.Database;
 
 /**
  * Refunds paid orders. A refund is recorded in the caller's transaction; {@link

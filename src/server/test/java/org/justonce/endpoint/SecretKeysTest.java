@@ -10,7 +10,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.justonce.dialect.SqlQuery;
 import org.justonce.fixture.OnDerby;
 import org.justonce.fixture.TestDatabase;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 
 /** Tests rotating the keys that encrypt webhook secrets. Runs alone, since the keys are static. */
 @OnDerby

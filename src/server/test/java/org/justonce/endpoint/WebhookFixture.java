@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.Function;
 import org.justonce.business.TenantScope;
-import org.justonce.dialect.SqlChange;
 import org.justonce.dialect.SqlQuery;
 import org.justonce.fixture.TestDatabase;
 import org.justonce.messaging.WaitingEvent;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
+import org.justonce.platform.SqlChange;
 import org.justonce.sql.Identifiers;
 import org.justonce.sql.StoredInstant;
 

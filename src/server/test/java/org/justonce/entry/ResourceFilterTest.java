@@ -13,8 +13,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.fixture.LoggedLines;
 import org.justonce.fixture.ProductSources;
 import org.justonce.log.CallContext;
-import org.justonce.log.Log;
 import org.justonce.order.api.OfOrder;
+import org.justonce.platform.Log;
 
 class ResourceFilterTest {
 

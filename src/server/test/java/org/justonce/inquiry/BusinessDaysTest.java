@@ -23,8 +23,8 @@ import org.justonce.business.TenantScope;
 import org.justonce.console.page.Times;
 import org.justonce.fixture.OnEachDatabase;
 import org.justonce.fixture.TestDatabase;
+import org.justonce.platform.Database;
 import org.justonce.spreadsheet.TableWriter;
-import org.justonce.sql.Database;
 import org.justonce.sql.Identifiers;
 
 /** Tests days in the business time zone. It runs isolated because that zone is JVM-wide. */

@@ -12,7 +12,7 @@ import java.util.Queue;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.justonce.fixture.LoggedLines;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 
 /** Tests the log messages of database work that is retried during startup. */
 @Tag("landing")

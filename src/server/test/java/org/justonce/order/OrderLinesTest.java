@@ -21,8 +21,8 @@ import org.justonce.order.command.PlaceOrder;
 import org.justonce.order.query.OrderFilters;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.PaymentFact;
+import org.justonce.platform.Database;
 import org.justonce.refund.RefundOrder;
-import org.justonce.sql.Database;
 
 /** Tests what an order's lines say was bought and returned, and which lines cannot be served. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -8,7 +8,6 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.justonce.business.TenantScope;
-import org.justonce.dialect.SqlChange;
 import org.justonce.fixture.OnEachDatabase;
 import org.justonce.fixture.TestDatabase;
 import org.justonce.order.command.Adjustment;
@@ -16,7 +15,8 @@ import org.justonce.order.command.OrderDetails;
 import org.justonce.order.command.PlaceOrder;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.PaymentFact;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
+import org.justonce.platform.SqlChange;
 import org.justonce.sql.Identifiers;
 import org.justonce.sql.StoredInstant;
 

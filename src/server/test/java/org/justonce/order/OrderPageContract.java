@@ -30,7 +30,7 @@ import org.justonce.payment.PaymentFact;
 import org.justonce.payment.PaymentProblem;
 import org.justonce.payment.ProviderTenants;
 import org.justonce.payment.receipt.PaymentStore;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 import org.justonce.sql.Identifiers;
 
 /** What the list of orders promises, on any database. */

@@ -14,7 +14,7 @@ import org.justonce.node.paging.ListCursor;
 import org.justonce.order.query.OrderFilter;
 import org.justonce.order.query.OrderFilters;
 import org.justonce.order.query.OrderList;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 
 @OnPostgres
 class OrderPagePostgresTest extends OrderPageContract {

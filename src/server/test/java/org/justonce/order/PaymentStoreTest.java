@@ -26,7 +26,7 @@ import org.justonce.payment.PaymentFact;
 import org.justonce.payment.ProviderTenants;
 import org.justonce.payment.receipt.Payment;
 import org.justonce.payment.receipt.PaymentStore;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 import org.justonce.sql.Identifiers;
 
 /** What the payment rows promise, on any database. */

@@ -31,7 +31,7 @@ import org.justonce.payment.Arrival;
 import org.justonce.payment.Decision;
 import org.justonce.payment.Door;
 import org.justonce.payment.PaymentFact;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 import org.justonce.sql.Identifiers;
 import org.justonce.sql.StoredInstant;
 

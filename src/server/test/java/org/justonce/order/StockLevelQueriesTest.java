@@ -23,7 +23,7 @@ import org.justonce.order.command.OrderDetails;
 import org.justonce.order.stock.StockLevelQueries;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.PaymentFact;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 import org.justonce.sql.Identifiers;
 
 /** Tests stock levels, and the count of the opening stock from which units sold are derived. */

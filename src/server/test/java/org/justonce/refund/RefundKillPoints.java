@@ -11,9 +11,9 @@ import org.justonce.order.OrderStore;
 import org.justonce.payment.receipt.ReceiptStore;
 import org.justonce.payment.reversal.PaymentReversalStore;
 import org.justonce.payment.reversal.RefundStatus;
+import org.justonce.platform.Database;
 import org.justonce.refund.booking.RefundOutcomeService;
 import org.justonce.refund.booking.RefundResults;
-import org.justonce.sql.Database;
 
 /** Adds points to {@link RefundOutcomeService} at which a crash test can kill the server. */
 @Alternative

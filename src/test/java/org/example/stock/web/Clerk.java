@@ -18,8 +18,8 @@ import org.example.stock.Items.ComplaintException;
 import org.example.stock.Journal;
 import org.example.stock.Pins;
 import org.example.stock.Warehouse;
+import org.justonce.platform.CommonProblem;
 import org.justonce.platform.ProblemException;
-import org.justonce.problem.CommonProblem;
 
 /** Runs a test's {@link Script} of steps in the transaction of its caller. */
 @ApplicationScoped

@@ -7,7 +7,7 @@ import jakarta.inject.Inject;
 import jakarta.interceptor.Interceptor;
 import java.util.Collection;
 import java.util.List;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 
 /** Lets a claim complete its key also when another claim has it by then. */
 @Alternative

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.justonce.dialect.StoreFailure;
 import org.justonce.fixture.OnPostgres;
 import org.justonce.idempotency.store.IdempotencyStore.ClaimResult;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 
 @OnPostgres
 class ClaimRacePostgresTest extends SharedClaimRaceContract {

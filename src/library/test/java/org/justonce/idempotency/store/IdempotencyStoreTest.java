@@ -19,7 +19,7 @@ import org.justonce.fixture.TestDatabase;
 import org.justonce.idempotency.RecordId;
 import org.justonce.idempotency.key.Fingerprint;
 import org.justonce.idempotency.store.IdempotencyStore.ClaimResult;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 
 /** What a store of records promises to one caller after the other, on any database. */
 @OnEachDatabase

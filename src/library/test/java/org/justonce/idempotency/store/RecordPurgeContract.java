@@ -24,7 +24,7 @@ import org.justonce.fixture.TestDatabase;
 import org.justonce.idempotency.RecordId;
 import org.justonce.idempotency.key.Fingerprint;
 import org.justonce.idempotency.store.IdempotencyStore.ClaimResult;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 import org.justonce.sql.Purge;
 
 /** What the purge of records promises, on any database. */

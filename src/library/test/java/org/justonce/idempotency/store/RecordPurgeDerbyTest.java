@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.justonce.dialect.PurgedBatch;
 import org.justonce.fixture.OnDerby;
 import org.justonce.fixture.Rivals;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 
 @OnDerby
 class RecordPurgeDerbyTest extends RecordPurgeContract {

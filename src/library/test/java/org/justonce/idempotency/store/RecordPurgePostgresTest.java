@@ -12,7 +12,7 @@ import org.justonce.dialect.PurgeRule;
 import org.justonce.dialect.PurgedBatch;
 import org.justonce.fixture.OnPostgres;
 import org.justonce.fixture.Rivals;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 
 @OnPostgres
 class RecordPurgePostgresTest extends RecordPurgeContract {

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.dialect.SqlQuery;
 import org.justonce.fixture.Product;
 import org.justonce.fixture.TestDatabase;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 
 /** Tests which work in the transaction of a key counts as a write. */
 abstract class TransactionWritesContract {

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.justonce.fixture.OnPostgres;
 import org.justonce.fixture.TestDatabase;
 import org.justonce.messaging.WaitingEvent;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 
 @OnPostgres
 class OutboxClaimsPostgresTest extends SkipLockedOutboxClaimsContract {

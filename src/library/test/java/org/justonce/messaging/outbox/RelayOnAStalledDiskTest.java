@@ -19,7 +19,7 @@ import org.justonce.fixture.OnPostgres;
 import org.justonce.fixture.TestDatabase;
 import org.justonce.messaging.StallableBroker;
 import org.justonce.messaging.jms.TransactedSender;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 import org.justonce.throttle.Pace;
 
 /** Tests the health that the outbox relay reports for a broker that responds but cannot write. */

@@ -30,7 +30,7 @@ import org.justonce.messaging.VmBroker;
 import org.justonce.messaging.WaitingEvent;
 import org.justonce.messaging.jms.OutgoingMessage;
 import org.justonce.messaging.jms.TransactedSender;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 import org.justonce.sql.Identifiers;
 import org.justonce.throttle.Pace;
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.justonce.dialect.SqlQuery;
 import org.justonce.fixture.OnPostgres;
 import org.justonce.fixture.TestDatabase;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 
 /** Tests the statement timeout of the daily report's consistency check on PostgreSQL. */
 @OnPostgres

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.justonce.business.TenantScope;
 import org.justonce.fixture.OnEachDatabase;
 import org.justonce.fixture.TestDatabase;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 
 /** Tests the check that compares the daily report's sums with the orders' balances. */
 @OnEachDatabase

@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.justonce.platform.CommonProblem;
 import org.justonce.platform.ProblemException;
-import org.justonce.problem.CommonProblem;
 
 /** Malformed JSON bodies are rejected with a problem that reveals nothing about the parser. */
 class MalformedBodiesTest {

@@ -11,9 +11,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.order.OrderStatus;
+import org.justonce.platform.CommonProblem;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
-import org.justonce.problem.CommonProblem;
 
 class ListParametersTest {
 

@@ -17,8 +17,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.justonce.node.transfer.Transfer.Direction;
+import org.justonce.platform.CommonProblem;
 import org.justonce.platform.ProblemException;
-import org.justonce.problem.CommonProblem;
 
 /** Tests the limits on a clock that only the test advances. */
 class SlowCallersTest {

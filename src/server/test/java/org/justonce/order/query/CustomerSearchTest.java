@@ -27,12 +27,12 @@ import org.justonce.order.TestedOrders;
 import org.justonce.order.job.MetadataIndexing;
 import org.justonce.order.search.MetadataBackfill;
 import org.justonce.order.search.MetadataIndex;
+import org.justonce.platform.Database;
 import org.justonce.platform.FieldError;
 import org.justonce.platform.ProblemException;
 import org.justonce.security.ApiClient;
 import org.justonce.security.Roles;
 import org.justonce.security.TestedCaller;
-import org.justonce.sql.Database;
 import org.justonce.sql.StoredInstant;
 
 /** Tests how shops and operators find the orders of a customer. */

@@ -21,7 +21,7 @@ import org.justonce.order.OrderView;
 import org.justonce.order.Receivable;
 import org.justonce.payment.receipt.Payment;
 import org.justonce.payment.receipt.PaymentView;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 import org.justonce.sql.ListQuery;
 
 /** Tests that list queries, the daily report and the entities agree about the same rows. */

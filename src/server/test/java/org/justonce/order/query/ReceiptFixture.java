@@ -18,12 +18,12 @@ import org.justonce.payment.AmountRule;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Decision;
 import org.justonce.payment.PaymentFact;
+import org.justonce.platform.Database;
 import org.justonce.provider.generic.GenericAccount;
 import org.justonce.provider.reconcile.TestedShop;
 import org.justonce.security.ApiClient;
 import org.justonce.security.Roles;
 import org.justonce.security.TestedCaller;
-import org.justonce.sql.Database;
 import org.justonce.sql.Identifiers;
 
 /** Two invoices of different tenants, of 100 and 50 cents, and the money that pays them. */

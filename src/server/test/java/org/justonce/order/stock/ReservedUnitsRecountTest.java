@@ -12,7 +12,7 @@ import org.justonce.fixture.OnEachDatabase;
 import org.justonce.fixture.Rivals;
 import org.justonce.fixture.TestDatabase;
 import org.justonce.order.TestedOrders;
-import org.justonce.sql.Database;
+import org.justonce.platform.Database;
 
 /** Tests that the reserved units follow order lines that are changed outside the application. */
 @OnEachDatabase

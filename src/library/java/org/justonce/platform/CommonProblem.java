@@ -1,9 +1,8 @@
-package org.justonce.problem;
+package org.justonce.platform;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
-import org.justonce.platform.KeyAction;
-import org.justonce.platform.ProblemType;
+import org.justonce.problem.ProblemCatalog;
 
 /** Problems that any operation can answer with. */
 public enum CommonProblem implements ProblemType {

@@ -1,4 +1,4 @@
-package org.justonce.dialect;
+package org.justonce.platform;
 
 import java.util.Arrays;
 import java.util.List;

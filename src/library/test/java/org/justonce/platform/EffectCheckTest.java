@@ -1,4 +1,4 @@
-package org.justonce.http;
+package org.justonce.platform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.fixture.Proxies;
-import org.justonce.http.EffectCheck.OnFailure;
+import org.justonce.platform.EffectCheck.OnFailure;
 import org.justonce.transaction.CommitWatch;
 
 /** Tests when a failed request is repeatable, that is, safe to retry without a second effect. */

@@ -1,4 +1,4 @@
-package org.justonce.http;
+package org.justonce.platform;
 
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;

@@ -1,4 +1,4 @@
-package org.justonce.sql;
+package org.justonce.platform;
 
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
@@ -20,9 +20,11 @@ import org.justonce.dialect.Claim;
 import org.justonce.dialect.Inserted;
 import org.justonce.dialect.PurgeRule;
 import org.justonce.dialect.PurgedBatch;
-import org.justonce.dialect.SqlChange;
 import org.justonce.dialect.SqlDialect;
 import org.justonce.dialect.SqlQuery;
+import org.justonce.sql.DatabaseSql;
+import org.justonce.sql.JpaConnectionAccess;
+import org.justonce.sql.LayersUnit;
 
 /**
  * The statements that JPA cannot say, on the connection of the current transaction, and the meaning
@@ -313,7 +315,7 @@ public class Database extends DatabaseSql {
   }
 
   @Override
-  SqlDialect dialect() {
+  protected SqlDialect dialect() {
     SqlDialect known = dialect;
     return known != null ? known : run(this::dialect);
   }

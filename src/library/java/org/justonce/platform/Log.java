@@ -1,4 +1,4 @@
-package org.justonce.log;
+package org.justonce.platform;
 
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import org.justonce.dialect.OutageSigns;
 import org.justonce.dialect.SqlFailures;
 import org.justonce.dialect.StoreFailure;
+import org.justonce.log.CallContext;
 import org.justonce.text.AsciiClass;
 
 /**
@@ -168,7 +169,7 @@ public final class Log {
     }
   }
 
-  static String withoutNumbers(String text) {
+  public static String withoutNumbers(String text) {
     return NUMBER.matcher(line(text)).replaceAll("");
   }
 
