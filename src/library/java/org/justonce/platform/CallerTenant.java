@@ -20,7 +20,7 @@ public final class CallerTenant {
   /** Keeps callers apart from tenants that an authentication has set. */
   private static final String OF_PRINCIPAL = "user:";
 
-  /** What {@link #of} makes of a long name. */
+  /** What {@link #scopeOf} makes of a long name. */
   private static final Pattern OF_LONG_PRINCIPAL = Pattern.compile("[0-9a-f]{64}");
 
   private static final String ATTRIBUTE = CallerTenant.class.getName();

@@ -92,7 +92,7 @@ public record OperationPolicy(
    * @throws IllegalArgumentException when the store cannot keep it
    */
   static Duration requireWholeSeconds(Duration duration, Duration shortest) {
-    if (duration.compareTo(shortest) < 0 || duration.getNano() != 0) {
+    if (duration.compareTo(shortest) < 0 || duration.toNanosPart() != 0) {
       throw new IllegalArgumentException(
           duration + " must be a duration of whole seconds, at least " + shortest);
     }

@@ -40,6 +40,6 @@ public class CompletedKeys {
   }
 
   private static int place(long hash) {
-    return (int) (hash * SPREAD >>> Long.SIZE - Integer.numberOfTrailingZeros(PLACES));
+    return (int) ((hash * SPREAD) >>> (Long.SIZE - Integer.numberOfTrailingZeros(PLACES)));
   }
 }

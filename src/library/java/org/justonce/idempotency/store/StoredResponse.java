@@ -19,6 +19,7 @@ import java.util.List;
  * @param headers in the order of the first response
  * @param body the bytes before any content coding; empty when the response had no body
  */
+@SuppressWarnings("ArrayRecordComponent") // It is never compared, and its bytes are only read.
 public record StoredResponse(int status, List<Header> headers, byte[] body) {
 
   /** The header that marks a replay. */

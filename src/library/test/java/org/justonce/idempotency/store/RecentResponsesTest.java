@@ -49,7 +49,7 @@ class RecentResponsesTest {
 
   @Test
   void theTimeSinceTheRecordWasSeenCounts() {
-    remember(key, LONG, Duration.ofMillis(1000));
+    remember(key, LONG, Duration.ofSeconds(1));
     pass(Duration.ofMillis(600));
     assertThat(recent.find(key)).isEmpty();
     remember(key, LONG, Duration.ofSeconds(2));
