@@ -20,6 +20,7 @@ import org.justonce.fixture.UncheckedIo;
 import org.justonce.it.archive.LateEnd;
 import org.justonce.it.archive.PauseFilter;
 import org.justonce.it.archive.campaign.KillPoint;
+import org.justonce.it.archive.campaign.MessageKillPoints;
 import org.justonce.it.archive.jobs.JobRecorder;
 import org.justonce.it.archive.jobs.JobsResource;
 import org.justonce.messaging.deadletter.PausedRedrive;
@@ -103,7 +104,10 @@ public final class TestArchive {
    * @param product which the release is made of
    */
   public static Path writeForCampaign(Release release, Path product) {
-    WebArchive archive = forCampaign(product);
+    // These three reach into the library, whose internal types differ between releases.
+    WebArchive archive =
+        forCampaign(product)
+            .deleteClasses(MessageKillPoints.class, PausedRedrive.class, RelayKillPoints.class);
     release.classes().forEach(archive::addClass);
     release
         .migrations()
