@@ -8,8 +8,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Tells the exceptions of an outage from those of a defect. The stack trace of an outage says
- * nothing about it. JMS classes are matched by name, since a server may lack them.
+ * Tells the exceptions of an outage from those of a defect. An outage is logged in one line,
+ * without a stack trace, and a problem's detail says so. JMS classes are matched by name, since a
+ * server may lack them.
  */
 public final class OutageSigns {
 

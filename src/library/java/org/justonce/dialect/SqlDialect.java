@@ -93,7 +93,7 @@ public abstract class SqlDialect {
   /** Whether it answers over a network. */
   public abstract boolean isRemote();
 
-  /** SQL for the clock on the database's wall, also inside a transaction. */
+  /** SQL for the database's current time. It advances within a transaction, except on H2. */
   public abstract String now();
 
   /** SQL for the instant that lies the duration after {@link #now()}; whole seconds at least. */

@@ -40,7 +40,7 @@ import org.justonce.platform.ProblemException;
  */
 public final class FormRequest extends HttpServletRequestWrapper {
 
-  /** The decoder takes signs and the digits of other scripts for digits. */
+  /** A % without two ASCII hex digits. {@code URLDecoder} would accept {@code %+1}, for example. */
   private static final Pattern NO_ESCAPE = Pattern.compile("%(?![0-9A-Fa-f]{2})");
 
   /** Jersey asks for the stream again before each read, and would never reach its end. */

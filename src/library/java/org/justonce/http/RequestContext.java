@@ -50,6 +50,7 @@ public final class RequestContext {
     String parent = only(request, TraceContext.PARENT);
     return CallContext.ofRequest(
         isTaken ? sent : HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong()),
+        // A request id that is also the idempotency key must not be logged in clear.
         isTaken && keyHeader.mayBe(REQUEST_ID),
         parent,
         parent == null ? null : joined(request, TraceContext.STATE));

@@ -29,15 +29,15 @@ import org.justonce.sql.EmptyPool;
  * <p>Nothing here lets a request through that would else be refused: what passes an open switch
  * still has to claim its key.
  *
- * <p>Source: M. Nygard, Release It!, "Circuit Breaker". The trial is a change of this layer's own
- * and no caller's request.
+ * <p>Source: M. Nygard, Release It!, "Circuit Breaker". Unlike there, closed means that requests
+ * are rejected, and recovery is tested by a write of this layer's own, never by a caller's request.
  */
 @NodeSingleton
 public class FailFastSwitch {
 
   private static final Log LOG = Log.of(FailFastSwitch.class);
 
-  /** An unanswered look says nothing for so long; then it says that the store is gone. */
+  /** If reading the setting takes longer than this, the setting counts as unreadable. */
   private static final Duration LONGEST_LOOK = Duration.ofSeconds(5);
 
   private final FailFastSettings settings;
@@ -94,6 +94,7 @@ public class FailFastSwitch {
             });
   }
 
+  /** A fast path only. It is false while the setting is being read, and the causes then decide. */
   private boolean isOpen() {
     return !tripped && lookBegan == null && isSet(FailFastMode.AUTOMATIC);
   }

@@ -75,9 +75,11 @@ public class ResponseRecorder implements ContainerResponseFilter, WriterIntercep
     Optional<KeyedRequest> keyed = KeyedRequest.of(request);
     Optional<ServletOutput> servletOutput = ServletOutput.of(request);
     if (rewriting.isPossible() && request.getAttribute(REPLAY) instanceof StoredResponse replay) {
+      // A replay: undo what the application's filters have changed.
       request.setAttribute(FINISHED, FinishedResponse.replaying(replay, replay.isVerbatim()));
       servletOutput.ifPresent(output -> output.replay(replay));
     } else if (keyed.isPresent()) {
+      // The operation has run, and its response is yet to be stored.
       keyed.get().response().afterFilters(response);
       servletOutput.ifPresent(output -> output.mergeInto(response));
       // No writer interceptor runs for a response without an entity.
@@ -86,6 +88,7 @@ public class ResponseRecorder implements ContainerResponseFilter, WriterIntercep
             .ifPresent(other -> request.setAttribute(FINISHED, other));
       }
     } else if (request.getAttribute(FINISHED) == null) {
+      // No key is held, so nothing is stored.
       servletOutput.ifPresent(output -> output.sendWith(response));
     }
     if (request.getAttribute(FINISHED) instanceof FinishedResponse finished) {
@@ -171,7 +174,8 @@ public class ResponseRecorder implements ContainerResponseFilter, WriterIntercep
 
   /**
    * While a success is written, the problem is thrown, so that it passes the application's filters.
-   * Any other response may stand for an exception, after which a server maps no second one.
+   * Any other response may come from an exception mapper already. JAX-RS maps only one exception
+   * for each request, so the problem is then returned.
    */
   private FinishedResponse failure(PendingResponse response, ProblemException failure) {
     Problem problem = failure.problem().withKeyAction(failure.problem().type().keyAction());

@@ -47,12 +47,18 @@ class TransactionFailures {
     return unavailable(cause);
   }
 
-  /** Whether the rows have changed since the operation read them without a lock. */
+  /**
+   * Whether another request has changed the rows that the operation read without a lock. Postponed
+   * writes violate a CHECK constraint in that case.
+   */
   boolean isLostRace(PostponedWritesFailedException failure) {
     return database.violatesCheck(failure);
   }
 
-  /** As if the operation itself had met the failure; but a lost database has lost the key, too. */
+  /**
+   * Maps the failure of SQL that the operation has postponed until its response is stored. Only an
+   * outage of the whole database counts towards the fail-fast switch.
+   */
   ProblemException ofOperation(PostponedWritesFailedException cause) {
     if (database.isNoFaultOfTheWork(cause) || database.mayBeOfOneTable(cause)) {
       LOG.warn("Cannot write an operation", cause);
