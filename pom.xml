@@ -217,6 +217,8 @@
           <artifactId>maven-javadoc-plugin</artifactId>
           <version>3.12.0</version>
           <configuration>
+            <!-- the class path, because a module path cannot hold the pom of MicroProfile -->
+            <legacyMode>true</legacyMode>
             <doclint>none</doclint>
             <quiet>true</quiet>
             <notimestamp>true</notimestamp>

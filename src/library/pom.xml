@@ -54,6 +54,7 @@
         <artifactId>maven-javadoc-plugin</artifactId>
         <configuration>
           <overview>${project.basedir}/layers-overview.html</overview>
+          <additionalOptions><option>-sourcepath '${project.basedir}/java'</option></additionalOptions>
           <sourceFileIncludes>
             <include>org/justonce/idempotency/DownstreamKey.java</include>
             <include>org/justonce/idempotency/FailFastCause.java</include>
