@@ -169,7 +169,6 @@
     <pluginManagement>
       <plugins>
         <plugin><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
-        <plugin><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
         <plugin><artifactId>maven-install-plugin</artifactId><version>3.2.0</version></plugin>
         <plugin><artifactId>maven-deploy-plugin</artifactId><version>3.2.0</version></plugin>
         <plugin><artifactId>maven-site-plugin</artifactId><version>3.22.0</version></plugin>
@@ -196,6 +195,22 @@
         </plugin>
 
         <!-- For the two libraries that are published. Their poms stand alone, without this parent -->
+        <plugin>
+          <artifactId>maven-resources-plugin</artifactId>
+          <version>3.5.0</version>
+          <executions>
+            <!-- as an ordinary resource, it would make liberty:dev watch the whole project, with target -->
+            <execution>
+              <id>licence</id>
+              <phase>none</phase>
+              <goals><goal>copy-resources</goal></goals>
+              <configuration>
+                <resources><resource><directory>${root.folder}</directory><includes><include>LICENSE</include></includes></resource></resources>
+                <outputDirectory>${project.build.outputDirectory}/META-INF</outputDirectory>
+              </configuration>
+            </execution>
+          </executions>
+        </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>flatten-maven-plugin</artifactId>

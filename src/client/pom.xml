@@ -28,10 +28,11 @@
   </dependencies>
 
   <build>
-    <resources>
-      <resource><directory>${root.folder}</directory><includes><include>LICENSE</include></includes><targetPath>META-INF</targetPath></resource>
-    </resources>
     <plugins>
+      <plugin>
+        <artifactId>maven-resources-plugin</artifactId>
+        <executions><execution><id>licence</id><phase>prepare-package</phase></execution></executions>
+      </plugin>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>

@@ -32,7 +32,6 @@
     <resources>
       <resource><directory>resources</directory></resource>
       <resource><directory>${root.folder}/sql/library</directory><targetPath>META-INF/justonce</targetPath></resource>
-      <resource><directory>${root.folder}</directory><includes><include>LICENSE</include></includes><targetPath>META-INF</targetPath></resource>
     </resources>
     <testResources>
       <testResource><directory>test/resources</directory></testResource>
@@ -40,6 +39,10 @@
       <testResource><directory>${root.folder}/src/test/resources</directory><includes><include>**/*FuzzInputs/**</include></includes></testResource>
     </testResources>
     <plugins>
+      <plugin>
+        <artifactId>maven-resources-plugin</artifactId>
+        <executions><execution><id>licence</id><phase>prepare-package</phase></execution></executions>
+      </plugin>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
