@@ -369,6 +369,8 @@
       <properties>
         <test-sources>dev-has-no-tests</test-sources>
         <loose-application>true</loose-application>
+        <!-- with several modules, each change would recompile them whole, and the server would reload half-written classes -->
+        <recompileDependencies>false</recompileDependencies>
         <!-- in seconds. After the default of 90, the plugin would stop a server that starts on a busy machine -->
         <serverStartTimeout>600</serverStartTimeout>
       </properties>

@@ -42,7 +42,7 @@ class DevModeIT {
   void devModeStartsWithoutErrorsAndServesAChange() throws IOException {
     Maven.copyProject(projectCopy, "LICENSE", "liberty", "sql", "src");
     try (DevelopmentRun run = new DevelopmentRun(projectCopy, "liberty:dev")) {
-      assertThat(run.awaitOutput("Recompile skipped"))
+      assertThat(run.awaitOutput("Recompile skipped for justonce since"))
           .contains(DevelopmentRun.READY)
           .doesNotContain("ERROR", "WARNING");
       assertThat(
