@@ -655,7 +655,16 @@ class ArchitectureTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"library, 30", "server, 45", "client, 45", "demo, 45", "launcher, 45"})
+  @CsvSource({
+    "library, 30",
+    "server, 45",
+    "client, 45",
+    "demo, 45",
+    "launcher, 45",
+    "settings, 45",
+    "adapter, 45",
+    "driver, 45"
+  })
   void noFolderIsTooLargeToSurvey(String module, int mostFiles) throws IOException {
     try (Stream<Path> folders = Files.walk(Path.of("src", module, "java"))) {
       assertThat(folders.filter(Files::isDirectory))
