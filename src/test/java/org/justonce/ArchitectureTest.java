@@ -60,7 +60,7 @@ class ArchitectureTest {
           "log",
           "metrics",
           "sql",
-          "transaction",
+          "commitwatch",
           "background",
           "throttle",
           "problem",
@@ -81,7 +81,7 @@ class ArchitectureTest {
           entry("log", Set.of("platform", "text")),
           entry("metrics", Set.of("platform")),
           entry("sql", Set.of("container", "dialect", "platform")),
-          entry("transaction", Set.of("container", "platform")),
+          entry("commitwatch", Set.of("container", "platform")),
           entry("background", Set.of("dialect", "log", "metrics", "platform", "sql")),
           entry("throttle", Set.of("container")),
           entry("problem", Set.of("platform")),
@@ -89,7 +89,7 @@ class ArchitectureTest {
           entry(
               "platform",
               Set.of(
-                  "container", "dialect", "http", "log", "problem", "sql", "text", "transaction")),
+                  "container", "dialect", "http", "log", "problem", "sql", "text", "commitwatch")),
           entry("idempotency", Set.of(FOUNDATION)),
           entry("messaging", Set.of(FOUNDATION)),
           entry("library", Set.of("idempotency", "messaging", FOUNDATION)),

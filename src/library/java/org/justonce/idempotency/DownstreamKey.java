@@ -2,6 +2,7 @@ package org.justonce.idempotency;
 
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Optional;
+import org.justonce.idempotency.transaction.KeyedRequest;
 import org.justonce.text.Sha256;
 
 /**

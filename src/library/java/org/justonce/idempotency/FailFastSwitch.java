@@ -142,15 +142,23 @@ public class FailFastSwitch {
     settings.change(mode, reason, changedBy);
   }
 
-  /** The store has done what a protected call asked for. */
-  void storeWorked() {
+  /**
+   * Ends a series of failures of the database.
+   *
+   * @hidden
+   */
+  public void storeWorked() {
     if (failuresInARow.get() != 0) {
       failuresInARow.set(0);
     }
   }
 
-  /** The store was not there for a protected call. */
-  void storeFailed() {
+  /**
+   * Counts a request for which the database was unavailable.
+   *
+   * @hidden
+   */
+  public void storeFailed() {
     if (failuresInARow.incrementAndGet() >= failuresToTrip && !tripped) {
       tripped = true;
       tell();

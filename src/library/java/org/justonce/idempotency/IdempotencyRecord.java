@@ -15,11 +15,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
+import org.justonce.idempotency.claim.IdempotencyStore.ClaimResult;
+import org.justonce.idempotency.claim.KeyClaim;
+import org.justonce.idempotency.claim.RecordRows;
 import org.justonce.idempotency.key.Fingerprint;
-import org.justonce.idempotency.store.IdempotencyStore.ClaimResult;
-import org.justonce.idempotency.store.KeyClaim;
-import org.justonce.idempotency.store.RecordRows;
-import org.justonce.idempotency.store.StoredResponse;
+import org.justonce.idempotency.replay.StoredResponse;
 import org.justonce.sql.StoredInstant;
 
 /**

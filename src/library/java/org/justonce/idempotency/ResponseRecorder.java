@@ -20,14 +20,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.justonce.idempotency.replay.StoredHeaders;
+import org.justonce.idempotency.replay.StoredResponse;
 import org.justonce.idempotency.response.BoundedBuffer;
 import org.justonce.idempotency.response.FinishedResponse;
 import org.justonce.idempotency.response.GzipCoding;
 import org.justonce.idempotency.response.PendingResponse;
 import org.justonce.idempotency.response.ResponseRewriting;
 import org.justonce.idempotency.servlet.ServletOutput;
-import org.justonce.idempotency.store.StoredHeaders;
-import org.justonce.idempotency.store.StoredResponse;
+import org.justonce.idempotency.transaction.KeyedRequest;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
 import org.justonce.problem.AnswerException;
@@ -85,7 +86,7 @@ public class ResponseRecorder implements ContainerResponseFilter, WriterIntercep
       // No writer interceptor runs for a response without an entity.
       if (!response.hasEntity()) {
         complete(keyed.get(), null, new byte[0])
-            .ifPresent(other -> request.setAttribute(FINISHED, other));
+            .ifPresent(replacement -> request.setAttribute(FINISHED, replacement));
       }
     } else if (request.getAttribute(FINISHED) == null) {
       // No key is held, so nothing is stored.
@@ -115,11 +116,11 @@ public class ResponseRecorder implements ContainerResponseFilter, WriterIntercep
     byte[] written = buffer.bytes();
     boolean whole = !buffer.isOverLimit();
     byte[] body = whole && response.hasNegotiatedGzip() ? GzipCoding.decode(written) : written;
-    Optional<FinishedResponse> other =
+    Optional<FinishedResponse> replacement =
         whole && body.length <= maxResponseBytes
             ? complete(keyed, context.getMediaType(), body)
             : Optional.of(failure(response, keyed.abandon(tooLarge())));
-    if (other.isEmpty()) {
+    if (replacement.isEmpty()) {
       Optional<ServletOutput> servletOutput = ServletOutput.of(request);
       if (servletOutput.isPresent()) {
         servletOutput.get().writeBodyTo(context.getOutputStream());
@@ -130,8 +131,8 @@ public class ResponseRecorder implements ContainerResponseFilter, WriterIntercep
     if (GzipCoding.isCompressed(written)) {
       context.getHeaders().remove(HttpHeaders.CONTENT_ENCODING);
     }
-    response.filtered().setStatus(other.get().status());
-    other.get().sendInPlaceOf(new byte[0], context, storedHeaders.names());
+    response.filtered().setStatus(replacement.get().status());
+    replacement.get().sendInPlaceOf(new byte[0], context, storedHeaders.names());
   }
 
   /** An exception while writing the body becomes a 500, so it is never stored as a rejection. */
@@ -153,18 +154,19 @@ public class ResponseRecorder implements ContainerResponseFilter, WriterIntercep
     PendingResponse response = keyed.response();
     Optional<ServletOutput> servletOutput = ServletOutput.of(request);
     StoredResponse stored = toStored(response, mediaType, body);
-    Optional<FinishedResponse> other;
+    Optional<FinishedResponse> replacement;
     try {
-      other = keyed.complete(servletOutput.map(output -> output.addTo(stored)).orElse(stored));
+      replacement =
+          keyed.complete(servletOutput.map(output -> output.addTo(stored)).orElse(stored));
     } catch (ProblemException e) {
       return Optional.of(failure(response, e));
     }
-    if (other.isPresent()) {
+    if (replacement.isPresent()) {
       discard(response);
     } else if (!response.filtered().hasEntity()) {
       servletOutput.ifPresent(output -> output.release(response.filtered().getStatus()));
     }
-    return other;
+    return replacement;
   }
 
   private void discard(PendingResponse response) {

@@ -28,11 +28,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.library.check.ContainerCheck;
-import org.justonce.library.operation.IdempotentOperation;
-import org.justonce.library.operation.RequiresTransaction;
-import org.justonce.library.operation.SuccessObservers;
-import org.justonce.library.operation.TransactionBoundaries;
-import org.justonce.library.operation.TransactionCheck;
+import org.justonce.library.interception.InterceptedOperation;
+import org.justonce.library.interception.RequiresTransaction;
+import org.justonce.library.interception.SuccessObservers;
+import org.justonce.library.interception.TransactionBoundaries;
+import org.justonce.library.interception.TransactionCheck;
 
 /**
  * The CDI extension that inspects the application which embeds this library, binds the library's
@@ -71,7 +71,7 @@ public class HostApplication implements Extension {
               method ->
                   !Modifier.isFinal(method.getJavaMember().getModifiers())
                       && AnnotatedOperations.isProtected(type, method.getJavaMember()))
-          .forEach(method -> method.add(IdempotentOperation.Literal.INSTANCE));
+          .forEach(method -> method.add(InterceptedOperation.Literal.INSTANCE));
     }
   }
 

@@ -8,10 +8,10 @@ import java.util.List;
 import org.justonce.idempotency.IdempotencyFilter;
 import org.justonce.idempotency.ResponseRecorder;
 import org.justonce.idempotency.admission.PreferenceAppliedFilter;
-import org.justonce.idempotency.response.KeyActionFilter;
+import org.justonce.idempotency.transaction.KeyActionFilter;
 import org.justonce.library.check.ReflectionCheck;
-import org.justonce.library.operation.OperationFilter;
-import org.justonce.library.operation.UnknownCallerFilter;
+import org.justonce.library.interception.OperationFilter;
+import org.justonce.library.interception.UnknownCallerFilter;
 import org.justonce.problem.ProblemBodyWriter;
 
 /**

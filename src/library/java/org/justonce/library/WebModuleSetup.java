@@ -17,7 +17,7 @@ import org.justonce.idempotency.Idempotent;
 import org.justonce.idempotency.documentation.PolicyPage;
 import org.justonce.idempotency.servlet.IdempotencyServletFilter;
 import org.justonce.library.check.ContainerCheck;
-import org.justonce.library.operation.TransactionCheck;
+import org.justonce.library.interception.TransactionCheck;
 import org.justonce.problem.ProblemPage;
 
 /**

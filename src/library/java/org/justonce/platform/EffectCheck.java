@@ -10,10 +10,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.justonce.commitwatch.CommitWatch;
 import org.justonce.container.NodeSingleton;
 import org.justonce.dialect.SqlFailures;
 import org.justonce.dialect.StoreFailure;
-import org.justonce.transaction.CommitWatch;
 
 /**
  * Tells whether a request that has failed may be sent again without harm. Its operation (the REST

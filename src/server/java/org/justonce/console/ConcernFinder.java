@@ -21,7 +21,7 @@ import org.justonce.idempotency.FailFastCause;
 import org.justonce.idempotency.FailFastSetting;
 import org.justonce.idempotency.FailFastSwitch;
 import org.justonce.idempotency.administration.IdempotencyRecords;
-import org.justonce.idempotency.store.RunningKey;
+import org.justonce.idempotency.claim.RunningKey;
 import org.justonce.inquiry.Backlog;
 import org.justonce.inquiry.Backlogs;
 import org.justonce.messaging.outbox.OutboxRelay;

@@ -7,7 +7,7 @@ import jakarta.inject.Named;
 import java.util.List;
 import org.justonce.console.page.Chart;
 import org.justonce.idempotency.administration.IdempotencyRecords;
-import org.justonce.idempotency.store.RunningKey;
+import org.justonce.idempotency.claim.RunningKey;
 import org.justonce.metrics.Outcomes;
 import org.justonce.node.NodeName;
 import org.justonce.node.Version;

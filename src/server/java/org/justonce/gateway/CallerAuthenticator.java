@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.justonce.container.NodeSingleton;
-import org.justonce.idempotency.store.StoredResponse;
+import org.justonce.idempotency.replay.StoredResponse;
 import org.justonce.platform.CallerTenant;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.Log;

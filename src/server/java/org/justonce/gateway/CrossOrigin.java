@@ -4,8 +4,8 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.justonce.idempotency.store.StoredResponse;
-import org.justonce.idempotency.store.StoredResponse.Header;
+import org.justonce.idempotency.replay.StoredResponse;
+import org.justonce.idempotency.replay.StoredResponse.Header;
 
 /**
  * The gateway's CORS handling. The upstream service decides which origins may call; this class lets

@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.justonce.idempotency.RecordId;
-import org.justonce.idempotency.store.IdempotencyStore;
-import org.justonce.idempotency.store.IdempotencyStore.ClaimResult;
-import org.justonce.idempotency.store.KeyClaim;
-import org.justonce.idempotency.store.StoredResponse;
+import org.justonce.idempotency.claim.IdempotencyStore;
+import org.justonce.idempotency.claim.IdempotencyStore.ClaimResult;
+import org.justonce.idempotency.claim.KeyClaim;
+import org.justonce.idempotency.replay.StoredResponse;
 
 /**
  * Stores the gateway's idempotency records in the same table as the API's records.

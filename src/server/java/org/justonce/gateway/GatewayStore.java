@@ -4,10 +4,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import org.justonce.idempotency.RecordId;
-import org.justonce.idempotency.store.IdempotencyStore;
-import org.justonce.idempotency.store.IdempotencyStore.ClaimResult;
-import org.justonce.idempotency.store.KeyClaim;
-import org.justonce.idempotency.store.StoredResponse;
+import org.justonce.idempotency.claim.IdempotencyStore;
+import org.justonce.idempotency.claim.IdempotencyStore.ClaimResult;
+import org.justonce.idempotency.claim.KeyClaim;
+import org.justonce.idempotency.replay.StoredResponse;
 
 /**
  * Stores the gateway's leased idempotency keys and their responses. The states are those of {@link

@@ -6,8 +6,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.justonce.idempotency.store.StoredResponse;
-import org.justonce.idempotency.store.StoredResponse.Header;
+import org.justonce.idempotency.replay.StoredResponse;
+import org.justonce.idempotency.replay.StoredResponse.Header;
 
 /** Header operations shared by requests and responses. Source: RFC 9110, sections 5.1 and 7.6. */
 final class HeaderFields {

@@ -13,7 +13,7 @@ import jakarta.transaction.UserTransaction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.justonce.container.NodeSingleton;
-import org.justonce.idempotency.store.IdempotencyStore;
+import org.justonce.idempotency.claim.IdempotencyStore;
 import org.justonce.platform.Log;
 
 /** Runs each {@link DatabaseStore} operation in a new JTA transaction; none may be active yet. */

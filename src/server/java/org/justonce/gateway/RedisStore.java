@@ -11,10 +11,10 @@ import java.util.stream.Stream;
 import org.justonce.gateway.RedisDurability.Write;
 import org.justonce.idempotency.DownstreamKey;
 import org.justonce.idempotency.RecordId;
+import org.justonce.idempotency.claim.IdempotencyStore.ClaimResult;
+import org.justonce.idempotency.claim.KeyClaim;
 import org.justonce.idempotency.key.Fingerprint;
-import org.justonce.idempotency.store.IdempotencyStore.ClaimResult;
-import org.justonce.idempotency.store.KeyClaim;
-import org.justonce.idempotency.store.StoredResponse;
+import org.justonce.idempotency.replay.StoredResponse;
 
 /**
  * Stores the gateway's idempotency records in Redis. Each idempotency key has up to three expiring

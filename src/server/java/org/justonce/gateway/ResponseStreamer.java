@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.justonce.gateway.RouteMetrics.Outcome;
 import org.justonce.http.KeyHeader;
-import org.justonce.idempotency.store.StoredResponse;
+import org.justonce.idempotency.replay.StoredResponse;
 
 /**
  * Relays a service's response to one caller. A small, quick response is buffered and returned, so

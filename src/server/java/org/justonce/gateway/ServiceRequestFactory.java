@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.justonce.http.RequestContext;
 import org.justonce.idempotency.DownstreamKey;
 import org.justonce.idempotency.RecordId;
-import org.justonce.idempotency.store.StoredResponse.Header;
+import org.justonce.idempotency.replay.StoredResponse.Header;
 import org.justonce.log.CallContext;
 import org.justonce.log.TraceContext;
 import org.justonce.security.ApiKeyText;

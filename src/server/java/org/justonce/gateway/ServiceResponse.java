@@ -16,8 +16,8 @@ import org.apache.hc.client5.http.classic.methods.HttpUriRequestBase;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.justonce.gateway.NoResponseException.Kind;
 import org.justonce.http.KeyHeader;
-import org.justonce.idempotency.store.StoredResponse;
-import org.justonce.idempotency.store.StoredResponse.Header;
+import org.justonce.idempotency.replay.StoredResponse;
+import org.justonce.idempotency.replay.StoredResponse.Header;
 import org.justonce.platform.Log;
 
 /** An upstream response whose headers have arrived. Reading buffers the body up to a limit. */

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.justonce.idempotency.IdempotencyProblem;
-import org.justonce.idempotency.store.StoredResponse;
+import org.justonce.idempotency.replay.StoredResponse;
 import org.justonce.platform.Log;
 import org.justonce.platform.ProblemException;
 import org.justonce.throttle.FairQueue;

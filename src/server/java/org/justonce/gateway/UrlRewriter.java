@@ -4,7 +4,7 @@ import java.net.URI;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.justonce.idempotency.store.StoredResponse.Header;
+import org.justonce.idempotency.replay.StoredResponse.Header;
 
 /**
  * Rewrites the URLs in a service's response headers so that they point to the gateway.

@@ -4,7 +4,7 @@ import jakarta.annotation.Priority;
 import jakarta.enterprise.inject.Alternative;
 import jakarta.interceptor.Interceptor;
 import org.justonce.container.NodeSingleton;
-import org.justonce.idempotency.store.RecordMapping;
+import org.justonce.idempotency.claim.RecordMapping;
 
 /** The server's {@code persistence.xml} lists {@code IdempotencyRecord}, and uses EclipseLink. */
 @Alternative

@@ -3,8 +3,8 @@ package org.justonce.node;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import jakarta.transaction.Transactional;
+import org.justonce.commitwatch.MixedResources;
 import org.justonce.node.job.JobSchedule;
-import org.justonce.transaction.MixedResources;
 
 /** Makes {@link MixedResources} warn at the start if it cannot read this server's transactions. */
 @ApplicationScoped

@@ -10,11 +10,11 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.justonce.container.OwnCall;
 import org.justonce.dialect.SqlFailures;
 import org.justonce.dialect.StoreFailure;
 import org.justonce.platform.Database;
 import org.justonce.platform.Log;
-import org.justonce.transaction.OwnCall;
 
 /** What the application has to do in its database before it starts. */
 @ApplicationScoped

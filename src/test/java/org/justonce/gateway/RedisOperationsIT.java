@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.idempotency.RecordId;
-import org.justonce.idempotency.store.IdempotencyStore.ClaimResult;
+import org.justonce.idempotency.claim.IdempotencyStore.ClaimResult;
 import org.justonce.it.rig.RedisProcess;
 import org.justonce.it.rig.TcpProxy;
 import redis.clients.jedis.Jedis;

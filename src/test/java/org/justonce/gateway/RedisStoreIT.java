@@ -15,8 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.justonce.idempotency.DownstreamKey;
 import org.justonce.idempotency.RecordId;
+import org.justonce.idempotency.claim.IdempotencyStore.ClaimResult;
 import org.justonce.idempotency.key.Fingerprint;
-import org.justonce.idempotency.store.IdempotencyStore.ClaimResult;
 import org.justonce.it.rig.RedisProcess;
 
 /** Runs the gateway's idempotency store tests on a single Redis server. */

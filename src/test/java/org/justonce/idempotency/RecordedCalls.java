@@ -5,10 +5,10 @@ import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import org.justonce.idempotency.claim.IdempotencyStore;
+import org.justonce.idempotency.claim.KeyClaim;
 import org.justonce.idempotency.key.Fingerprint;
-import org.justonce.idempotency.store.IdempotencyStore;
-import org.justonce.idempotency.store.KeyClaim;
-import org.justonce.idempotency.store.StoredResponse;
+import org.justonce.idempotency.replay.StoredResponse;
 
 /** Opens the store of records, which nobody outside its package knows, to in-container tests. */
 @ApplicationScoped

@@ -8,7 +8,7 @@ import jakarta.inject.Inject;
 import org.eclipse.microprofile.metrics.Tag;
 import org.justonce.idempotency.FailFastCause;
 import org.justonce.idempotency.FailFastSwitch;
-import org.justonce.idempotency.store.RunningKeys;
+import org.justonce.idempotency.claim.RunningKeys;
 import org.justonce.metrics.Figures;
 
 /** Shows what the API layer holds on this node now. */

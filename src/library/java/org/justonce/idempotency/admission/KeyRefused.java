@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.justonce.idempotency.IdempotencyProblem;
 import org.justonce.idempotency.RecordId;
-import org.justonce.idempotency.store.KeyClaim;
+import org.justonce.idempotency.claim.KeyClaim;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.ProblemType;
 

@@ -11,15 +11,15 @@ import org.justonce.container.NodeSingleton;
 import org.justonce.http.KeyHeader;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.idempotency.RecordId;
+import org.justonce.idempotency.claim.KeyClaim;
+import org.justonce.idempotency.claim.Tombstones;
 import org.justonce.idempotency.key.Credentials;
 import org.justonce.idempotency.key.Fingerprint;
 import org.justonce.idempotency.key.Fingerprints;
 import org.justonce.idempotency.key.IdempotencyKey;
 import org.justonce.idempotency.operation.OperationPolicies;
 import org.justonce.idempotency.operation.OperationPolicy;
-import org.justonce.idempotency.store.KeyClaim;
-import org.justonce.idempotency.store.StoredStatus;
-import org.justonce.idempotency.store.Tombstones;
+import org.justonce.idempotency.replay.StoredStatus;
 import org.justonce.log.CallContext;
 import org.justonce.platform.ProblemException;
 

@@ -4,7 +4,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
-import org.justonce.idempotency.store.RunningKeys;
+import org.justonce.idempotency.claim.RunningKeys;
 import org.justonce.throttle.FairQueue;
 
 /**

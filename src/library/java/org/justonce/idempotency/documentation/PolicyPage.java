@@ -17,13 +17,13 @@ import org.justonce.idempotency.Idempotent;
 import org.justonce.idempotency.ResponseRecorder;
 import org.justonce.idempotency.admission.KeyConflicts;
 import org.justonce.idempotency.admission.WaitingCallers;
+import org.justonce.idempotency.claim.Tombstones;
 import org.justonce.idempotency.operation.OperationPolicies;
 import org.justonce.idempotency.operation.OperationPolicy;
 import org.justonce.idempotency.operation.OperationScanner;
-import org.justonce.idempotency.store.StoredHeaders;
-import org.justonce.idempotency.store.StoredResponse;
-import org.justonce.idempotency.store.StoredStatus;
-import org.justonce.idempotency.store.Tombstones;
+import org.justonce.idempotency.replay.StoredHeaders;
+import org.justonce.idempotency.replay.StoredResponse;
+import org.justonce.idempotency.replay.StoredStatus;
 import org.justonce.problem.HtmlPage;
 
 /**

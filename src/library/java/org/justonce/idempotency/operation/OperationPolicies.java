@@ -13,8 +13,8 @@ import org.justonce.container.NodeSingleton;
 import org.justonce.idempotency.IdempotencyProblem;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.idempotency.RecordId;
+import org.justonce.idempotency.claim.KeyClaim;
 import org.justonce.idempotency.key.Fingerprint;
-import org.justonce.idempotency.store.KeyClaim;
 import org.justonce.platform.ProblemException;
 
 /** The policies of this application's operations, and the settings where they leave a choice. */

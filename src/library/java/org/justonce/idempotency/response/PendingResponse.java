@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.justonce.idempotency.IdempotencyProblem;
 import org.justonce.idempotency.ShownOnce;
+import org.justonce.idempotency.replay.StoredStatus;
 import org.justonce.idempotency.servlet.ServletOutput;
-import org.justonce.idempotency.store.StoredStatus;
 import org.justonce.platform.Problem;
 
 /**
@@ -37,7 +37,7 @@ public final class PendingResponse {
   }
 
   /** Notes the response before the application's usual response filters. */
-  void beforeFilters(ContainerResponseContext response) {
+  public void beforeFilters(ContainerResponseContext response) {
     ofOperation = OperationResponse.of(response);
   }
 
@@ -77,7 +77,7 @@ public final class PendingResponse {
     return freesKey;
   }
 
-  boolean isStoredWith(int status) {
+  public boolean isStoredWith(int status) {
     return allowsCommitWith(status) && !freesKey;
   }
 

@@ -7,7 +7,7 @@ import jakarta.servlet.http.HttpServletResponseWrapper;
 import org.justonce.container.NodeSingleton;
 import org.justonce.http.KeyHeader;
 import org.justonce.idempotency.ResponseRecorder;
-import org.justonce.idempotency.store.StoredHeaders;
+import org.justonce.idempotency.replay.StoredHeaders;
 
 /**
  * Captures what an operation writes directly into the servlet response, as {@link ServletOutput}.

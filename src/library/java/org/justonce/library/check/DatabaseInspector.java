@@ -3,9 +3,9 @@ package org.justonce.library.check;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
+import org.justonce.commitwatch.MixedResources;
 import org.justonce.dialect.SqlQuery;
 import org.justonce.platform.Database;
-import org.justonce.transaction.MixedResources;
 
 /**
  * Runs the queries of {@link TableCheck} in the application's database.

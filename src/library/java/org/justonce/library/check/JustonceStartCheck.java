@@ -137,6 +137,6 @@ public class JustonceStartCheck {
         defects,
         usesMessages ? entities.missing() : List.of(),
         messagingUsers,
-        ListedClasses.missingProvidersIn(application.applications()));
+        ListedClasses.withoutProviders(application.applications()));
   }
 }

@@ -15,7 +15,7 @@ import org.justonce.library.HostApplication;
 import org.justonce.library.LibraryFeature;
 import org.justonce.platform.Log;
 
-/** Finds the library's REST providers that an {@link Application} neither loads nor lists. */
+/** Finds an {@link Application} that neither loads nor lists the library's REST providers. */
 final class ListedClasses {
 
   static final String LOAD_SERVICES = "jakarta.ws.rs.loadServices";
@@ -24,36 +24,30 @@ final class ListedClasses {
 
   private ListedClasses() {}
 
-  /** Names the providers that are missing in an application which may have idempotent methods. */
-  static List<String> missingProvidersIn(Set<Class<?>> applications) {
+  /**
+   * Names the applications that may have idempotent methods, but lack a provider of the library.
+   */
+  static List<String> withoutProviders(Set<Class<?>> applications) {
     return applications.stream()
-        .flatMap(one -> missingProvidersIn(one).stream())
-        .distinct()
+        .filter(type -> inspect(type, "getProperties", ListedClasses::lacksProviders).orElse(false))
+        .map(Class::getName)
+        .sorted()
         .toList();
   }
 
-  private static List<String> missingProvidersIn(Class<?> application) {
-    return inspect(
-            application,
-            "getProperties",
-            one ->
-                loadsNoServices(one) ? missingProviders(listedClassesOf(one)) : List.<String>of())
-        .orElse(List.of());
-  }
-
   /** If no classes are listed, the server scans for them, and finds the library only in a WAR. */
-  private static List<String> missingProviders(Set<Class<?>> listedClasses) {
+  private static boolean lacksProviders(Application application) {
+    if (!loadsNoServices(application)) {
+      return false;
+    }
+    Set<Class<?>> listedClasses = listedClassesOf(application);
     boolean needed =
         listedClasses.isEmpty()
             ? !HostApplication.isInAWar()
             : listedClasses.stream().anyMatch(ListedClasses::mayLeadToIdempotentMethod);
-    if (!needed || listedClasses.contains(LibraryFeature.class)) {
-      return List.of();
-    }
-    return LibraryFeature.PROVIDERS.stream()
-        .filter(provider -> !listedClasses.contains(provider))
-        .map(Class::getName)
-        .toList();
+    return needed
+        && !listedClasses.contains(LibraryFeature.class)
+        && !listedClasses.containsAll(LibraryFeature.PROVIDERS);
   }
 
   /** Whether the application lists the idempotency filter, or the feature that registers it. */

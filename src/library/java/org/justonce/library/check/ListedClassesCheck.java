@@ -29,7 +29,7 @@ public class ListedClassesCheck implements ServletContainerInitializer {
     }
     Set<Class<?>> applicationClasses = applications == null ? Set.of() : applications;
     new StartReport(
-            List.of(), List.of(), List.of(), ListedClasses.missingProvidersIn(applicationClasses))
+            List.of(), List.of(), List.of(), ListedClasses.withoutProviders(applicationClasses))
         .requireNothingMissing();
     for (ServletRegistration servlet : context.getServletRegistrations().values()) {
       if (ListedClasses.isOff(servlet.getInitParameter(ListedClasses.LOAD_SERVICES))

@@ -2,19 +2,21 @@ package org.justonce.library.check;
 
 import java.util.List;
 import org.justonce.container.SetupException;
+import org.justonce.library.LibraryFeature;
 
 /**
  * The result of the start check: everything that the application lacks to use the library.
  *
  * @param missingEntities the class names of the JPA entities that the persistence unit lacks
  * @param usersOfMessages the classes and settings that require the inbox and outbox tables
- * @param missingProviders the class names of the Jakarta REST providers that are not registered
+ * @param applicationsWithoutProviders the class names of the Jakarta REST applications that do not
+ *     register the library's providers
  */
 record StartReport(
     List<TableCheck.Defect> defects,
     List<String> missingEntities,
     List<String> usersOfMessages,
-    List<String> missingProviders) {
+    List<String> applicationsWithoutProviders) {
 
   /** The message for a missing persistence unit, without which nothing else can be checked. */
   static final String NO_UNIT =
@@ -28,7 +30,9 @@ record StartReport(
 
   /** Throws a {@link SetupException} that lists anything missing, followed by the SQL to add it. */
   void requireNothingMissing() {
-    if (!defects.isEmpty() || !missingEntities.isEmpty() || !missingProviders.isEmpty()) {
+    if (!defects.isEmpty()
+        || !missingEntities.isEmpty()
+        || !applicationsWithoutProviders.isEmpty()) {
       throw new SetupException(text());
     }
   }
@@ -36,11 +40,10 @@ record StartReport(
   private String text() {
     StringBuilder text = new StringBuilder("Justonce cannot start.\n");
     defects.forEach(defect -> text.append("- ").append(defect.description()).append('\n'));
-    if (!missingProviders.isEmpty()) {
+    for (String application : applicationsWithoutProviders) {
       text.append(
-              "- An Application loads no services (jakarta.ws.rs.loadServices). Add these to its getClasses(): ")
-          .append(String.join(", ", missingProviders))
-          .append('\n');
+          "- %s loads no services (%s). Add %s to its getClasses().\n"
+              .formatted(application, ListedClasses.LOAD_SERVICES, LibraryFeature.class.getName()));
     }
     if (!missingEntities.isEmpty()) {
       text.append("- The persistence unit lacks the entities ")

@@ -5,7 +5,7 @@ import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.Transactional;
-import org.justonce.transaction.MixedResources;
+import org.justonce.commitwatch.MixedResources;
 
 /**
  * Watches the transaction of one inbox entry and its effect, so that both commit or the caller gets

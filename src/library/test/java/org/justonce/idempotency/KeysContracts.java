@@ -2,10 +2,10 @@ package org.justonce.idempotency;
 
 import org.junit.jupiter.api.Nested;
 import org.justonce.idempotency.administration.IdempotencyRecordsTest;
-import org.justonce.idempotency.store.IdempotencyStoreTest;
-import org.justonce.idempotency.store.RecordPurgeContract;
-import org.justonce.idempotency.store.SharedClaimRaceContract;
-import org.justonce.idempotency.store.SkippingLeaseContract;
+import org.justonce.idempotency.claim.IdempotencyStoreTest;
+import org.justonce.idempotency.claim.RecordPurgeContract;
+import org.justonce.idempotency.claim.SharedClaimRaceContract;
+import org.justonce.idempotency.claim.SkippingLeaseContract;
 
 /** Groups the idempotency store tests, to run them on databases that only the library supports. */
 @SuppressWarnings("ClassCanBeStatic") // JUnit runs inner classes only

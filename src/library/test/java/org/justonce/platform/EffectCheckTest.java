@@ -19,9 +19,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.commitwatch.CommitWatch;
 import org.justonce.fixture.Proxies;
 import org.justonce.platform.EffectCheck.OnFailure;
-import org.justonce.transaction.CommitWatch;
 
 /** Tests when a failed request is repeatable, that is, safe to retry without a second effect. */
 class EffectCheckTest {

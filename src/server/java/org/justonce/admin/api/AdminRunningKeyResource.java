@@ -12,7 +12,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.justonce.idempotency.administration.IdempotencyRecords;
-import org.justonce.idempotency.store.RunningKey;
+import org.justonce.idempotency.claim.RunningKey;
 import org.justonce.node.NodeName;
 import org.justonce.security.Roles;
 

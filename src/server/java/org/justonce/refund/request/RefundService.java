@@ -151,7 +151,7 @@ public class RefundService {
     if (command.key() == null) {
       return planLocked(order, locked, earlier, command, arrival);
     }
-    return KeyedRequest.ofOrder(order.id(), command)
+    return KeyedRefund.ofOrder(order.id(), command)
         .plan(
             refunds,
             first -> repeated(partsOf(first, earlier)),

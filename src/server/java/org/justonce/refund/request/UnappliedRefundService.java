@@ -60,7 +60,7 @@ public record UnappliedRefundService(
     if (locked == null) {
       return RefundResult.rejected(PaymentProblem.notFound(paymentId));
     }
-    return KeyedRequest.ofPayment(locked.payment(paymentId).id(), decision.note(), key)
+    return KeyedRefund.ofPayment(locked.payment(paymentId).id(), decision.note(), key)
         .plan(
             refunds,
             refund -> Plan.repeated(() -> new RefundResult.Repeated(refund)),

@@ -8,8 +8,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.justonce.fixture.OnEachDatabase;
 import org.justonce.fixture.TestDatabase;
-import org.justonce.idempotency.store.IdempotencyStore;
-import org.justonce.idempotency.store.TestStoreFactory;
+import org.justonce.idempotency.claim.IdempotencyStore;
+import org.justonce.idempotency.claim.TestStoreFactory;
 
 /** Runs the gateway's idempotency store tests on a database, with local transactions, not JTA. */
 @OnEachDatabase

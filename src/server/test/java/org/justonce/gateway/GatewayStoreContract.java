@@ -14,10 +14,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.fixture.Lifetime;
 import org.justonce.fixture.Rivals;
 import org.justonce.idempotency.RecordId;
+import org.justonce.idempotency.claim.IdempotencyStore.ClaimResult;
+import org.justonce.idempotency.claim.KeyClaim;
 import org.justonce.idempotency.key.Fingerprint;
-import org.justonce.idempotency.store.IdempotencyStore.ClaimResult;
-import org.justonce.idempotency.store.KeyClaim;
-import org.justonce.idempotency.store.StoredResponse;
+import org.justonce.idempotency.replay.StoredResponse;
 
 /**
  * The tests that every store of the gateway's idempotency keys must pass. A request claims a key

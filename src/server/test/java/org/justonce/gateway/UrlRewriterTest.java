@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.net.URI;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.justonce.idempotency.store.StoredResponse;
+import org.justonce.idempotency.replay.StoredResponse;
 
 class UrlRewriterTest {
 

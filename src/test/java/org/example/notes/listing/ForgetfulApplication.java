@@ -5,18 +5,17 @@ import jakarta.ws.rs.core.Application;
 import java.util.Map;
 import java.util.Set;
 import org.example.notes.NoteResource;
-import org.justonce.idempotency.ResponseRecorder;
 
 /**
  * A misconfigured application: it lists an idempotent resource and turns off provider discovery,
- * but of the idempotency library's providers it lists only the one that records responses.
+ * but lists no provider of the idempotency library.
  */
 @ApplicationPath("listed")
 public class ForgetfulApplication extends Application {
 
   @Override
   public Set<Class<?>> getClasses() {
-    return Set.of(NoteResource.class, ResponseRecorder.class);
+    return Set.of(NoteResource.class);
   }
 
   @Override

@@ -3,10 +3,10 @@ package org.justonce.it.chaos;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.justonce.idempotency.LateCommit;
-import org.justonce.idempotency.LateCommitFilter;
-import org.justonce.idempotency.store.ForgetfulStore;
-import org.justonce.idempotency.store.UnfencedStore;
+import org.justonce.idempotency.claim.ForgetfulStore;
+import org.justonce.idempotency.claim.UnfencedStore;
+import org.justonce.idempotency.transaction.LateCommit;
+import org.justonce.idempotency.transaction.LateCommitFilter;
 import org.justonce.messaging.inbox.ForgetfulInbox;
 
 /** What a campaign can be run without, to see that it notices. */

@@ -292,7 +292,8 @@ abstract class LibraryContract implements FormCases {
     await()
         .atMost(AppServer.START)
         .until(() -> server.log().contains(startupFailureMessage("forgetful")));
-    assertThat(server.log()).contains("getClasses(): org.justonce.idempotency.IdempotencyFilter");
+    assertThat(server.log())
+        .contains("Add org.justonce.library.LibraryFeature to its getClasses()");
     assertThat(server.status("/forgetful/listed/notes")).isNotEqualTo(200);
   }
 

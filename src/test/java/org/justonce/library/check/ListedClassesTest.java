@@ -1,6 +1,7 @@
 package org.justonce.library.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import jakarta.ws.rs.core.Application;
@@ -40,6 +41,14 @@ class ListedClassesTest {
     }
   }
 
+  /** Lists a protected resource, and only one of the providers. */
+  public static class WithOneProvider extends WithoutServiceLoading {
+    @Override
+    public Set<Class<?>> getClasses() {
+      return Set.of(NoteResource.class, ResponseRecorder.class);
+    }
+  }
+
   /** Relies on class scanning, which does not find the library outside a WAR. */
   public static class WithScanning extends WithoutServiceLoading {}
 
@@ -70,32 +79,43 @@ class ListedClassesTest {
 
   @Test
   void anApplicationThatListsOnlySingletonsLacksAllProviders() {
-    assertThat(ListedClasses.missingProvidersIn(Set.of(WithSingleton.class))).isEqualTo(PROVIDERS);
+    assertLacksProviders(WithSingleton.class);
   }
 
   @Test
   void anApplicationWithUnlistedProtectedOperationsLacksAllProviders() {
-    assertThat(ListedClasses.missingProvidersIn(Set.of(WithScanning.class))).isEqualTo(PROVIDERS);
-    assertThat(ListedClasses.missingProvidersIn(Set.of(WithLocator.class))).isEqualTo(PROVIDERS);
+    assertLacksProviders(WithScanning.class);
+    assertLacksProviders(WithLocator.class);
   }
 
   @Test
-  void aListWithAProtectedResourceLacksTheProvidersThatItDoesNotName() {
-    assertThat(ListedClasses.missingProvidersIn(Set.of(ForgetfulApplication.class)))
-        .hasSize(PROVIDERS.size() - 1)
-        .doesNotContain(ResponseRecorder.class.getName());
+  void aListWithAProtectedResourceAndOnlySomeProvidersLacksTheOthers() {
+    assertLacksProviders(WithOneProvider.class);
+  }
+
+  @Test
+  void theStartReportNamesTheApplicationAndTheFeatureThatItMustList() {
+    List<String> lacking = ListedClasses.withoutProviders(Set.of(ForgetfulApplication.class));
+    StartReport report = new StartReport(List.of(), List.of(), List.of(), lacking);
+
+    assertThatThrownBy(report::requireNothingMissing)
+        .hasMessage(
+            """
+            Justonce cannot start.
+            - org.example.notes.listing.ForgetfulApplication loads no services \
+            (jakarta.ws.rs.loadServices). Add org.justonce.library.LibraryFeature to its getClasses().
+            """);
   }
 
   @Test
   void anApplicationWithoutAListOrWithoutProtectedResourcesLacksNone() {
-    assertThat(ListedClasses.missingProvidersIn(Set.of(NotesApplication.class))).isEmpty();
-    assertThat(ListedClasses.missingProvidersIn(Set.of(Unprotected.class))).isEmpty();
+    assertThat(ListedClasses.withoutProviders(Set.of(NotesApplication.class))).isEmpty();
+    assertThat(ListedClasses.withoutProviders(Set.of(Unprotected.class))).isEmpty();
   }
 
   @Test
   void anApplicationThatLoadsOrListsTheFeatureLacksNoProvider() {
-    assertThat(
-            ListedClasses.missingProvidersIn(Set.of(ListingApplication.class, WithFeature.class)))
+    assertThat(ListedClasses.withoutProviders(Set.of(ListingApplication.class, WithFeature.class)))
         .isEmpty();
   }
 
@@ -113,5 +133,10 @@ class ListedClassesTest {
                 .filter(type -> type.isAnnotatedWith(Provider.class))
                 .map(JavaClass::getName))
         .containsExactlyInAnyOrderElementsOf(PROVIDERS);
+  }
+
+  private static void assertLacksProviders(Class<?> application) {
+    assertThat(ListedClasses.withoutProviders(Set.of(application)))
+        .containsExactly(application.getName());
   }
 }

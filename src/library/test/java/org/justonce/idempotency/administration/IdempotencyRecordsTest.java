@@ -1,12 +1,12 @@
 package org.justonce.idempotency.administration;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.justonce.idempotency.store.IdempotencyStoreTest.CLAIM_WAIT;
-import static org.justonce.idempotency.store.IdempotencyStoreTest.answer;
-import static org.justonce.idempotency.store.IdempotencyStoreTest.fingerprint;
-import static org.justonce.idempotency.store.IdempotencyStoreTest.inTransaction;
-import static org.justonce.idempotency.store.IdempotencyStoreTest.leased;
-import static org.justonce.idempotency.store.IdempotencyStoreTest.store;
+import static org.justonce.idempotency.claim.IdempotencyStoreTest.CLAIM_WAIT;
+import static org.justonce.idempotency.claim.IdempotencyStoreTest.answer;
+import static org.justonce.idempotency.claim.IdempotencyStoreTest.fingerprint;
+import static org.justonce.idempotency.claim.IdempotencyStoreTest.inTransaction;
+import static org.justonce.idempotency.claim.IdempotencyStoreTest.leased;
+import static org.justonce.idempotency.claim.IdempotencyStoreTest.store;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -27,10 +27,10 @@ import org.justonce.fixture.TestDatabase;
 import org.justonce.idempotency.RecordId;
 import org.justonce.idempotency.administration.IdempotencyRecords.Expiry;
 import org.justonce.idempotency.administration.IdempotencyRecords.Release;
+import org.justonce.idempotency.claim.IdempotencyStore.ClaimResult;
+import org.justonce.idempotency.claim.KeyClaim;
 import org.justonce.idempotency.key.Fingerprint;
-import org.justonce.idempotency.store.IdempotencyStore.ClaimResult;
-import org.justonce.idempotency.store.KeyClaim;
-import org.justonce.idempotency.store.StoredResponse;
+import org.justonce.idempotency.replay.StoredResponse;
 import org.justonce.text.Sha256;
 
 /** What operators see of records and do to them, on any database. */

@@ -15,9 +15,9 @@ import org.junit.jupiter.api.Test;
 import org.justonce.fixture.Lifetime;
 import org.justonce.fixture.Proxies;
 import org.justonce.idempotency.RecordId;
+import org.justonce.idempotency.claim.KeyClaim;
+import org.justonce.idempotency.claim.RunningKeys;
 import org.justonce.idempotency.key.Fingerprint;
-import org.justonce.idempotency.store.KeyClaim;
-import org.justonce.idempotency.store.RunningKeys;
 import org.justonce.platform.CallerTenant;
 
 class WaitingCallersTest {

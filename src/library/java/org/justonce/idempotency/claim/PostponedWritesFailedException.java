@@ -1,0 +1,16 @@
+package org.justonce.idempotency.claim;
+
+import jakarta.persistence.PersistenceException;
+
+/**
+ * Thrown when the batch that writes both an operation's postponed changes and its stored response
+ * fails. The driver does not say which statement failed.
+ */
+public final class PostponedWritesFailedException extends PersistenceException {
+
+  private static final long serialVersionUID = 1L;
+
+  public PostponedWritesFailedException(PersistenceException cause) {
+    super(cause);
+  }
+}

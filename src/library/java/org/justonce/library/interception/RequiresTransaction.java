@@ -1,0 +1,21 @@
+package org.justonce.library.interception;
+
+import jakarta.enterprise.util.AnnotationLiteral;
+import jakarta.interceptor.InterceptorBinding;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/** Binds {@link BoundaryInterceptor} to transactional methods; added at deployment. */
+@InterceptorBinding
+@Retention(RetentionPolicy.RUNTIME)
+@Target({ElementType.TYPE, ElementType.METHOD})
+public @interface RequiresTransaction {
+
+  final class Literal extends AnnotationLiteral<RequiresTransaction>
+      implements RequiresTransaction {
+    public static final Literal INSTANCE = new Literal();
+    private static final long serialVersionUID = 1L;
+  }
+}

@@ -1,7 +1,0 @@
-package org.justonce.library.operation;
-
-import org.justonce.fixture.OnEachDatabase;
-
-/** Tests the detection of an operation's writes on PostgreSQL and Derby. */
-@OnEachDatabase
-class TransactionWritesTest extends TransactionWritesContract {}
