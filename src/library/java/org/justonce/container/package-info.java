@@ -1,5 +1,4 @@
 /**
- * What the library needs of a Jakarta EE container beside its standards: a scope without a proxy, a
- * call with its own connection, and the exception for an unsafe set-up.
+ * What the library needs of a Jakarta EE container beside its standards: a scope without a proxy, and the exception for an unsafe set-up.
  */
 package org.justonce.container;

@@ -48,9 +48,15 @@ public final class FormRequest extends HttpServletRequestWrapper {
 
   private final boolean form;
   private final int maxBytes;
+
+  /** The body as it was sent; null until it is read. */
   private byte[] received;
+
   private IOException failure;
-  private byte[] decoded;
+
+  /** The body without its {@code Content-Encoding}, still percent-encoded; null until it is set. */
+  private byte[] decompressed;
+
   private Body body;
   private Map<String, String[]> parameters;
 
@@ -64,11 +70,13 @@ public final class FormRequest extends HttpServletRequestWrapper {
     BodyState.of(request).form = this;
   }
 
-  /** One whose body, of any type, has been read. */
-  FormRequest(HttpServletRequest request, byte[] decoded) {
-    this(request, decoded.length);
-    this.received = decoded;
-    this.decoded = decoded;
+  /**
+ * Serves a body that has been read already, and its parameters if it is a form. {@link RereadableRequest} delegates to it.
+ */
+FormRequest(HttpServletRequest request, byte[] decompressed) {
+    this(request, decompressed.length);
+    this.received = decompressed;
+    this.decompressed = decompressed;
   }
 
   /**
@@ -115,15 +123,17 @@ public final class FormRequest extends HttpServletRequestWrapper {
         && type.split(";", 2)[0].strip().equalsIgnoreCase(MediaType.APPLICATION_FORM_URLENCODED);
   }
 
-  /** Takes the parameters of a form from these bytes. */
-  static void takeParametersFrom(byte[] decoded, HttpServletRequest request) {
+  /**
+ * Hands the body that {@link RequestBody} has read and decompressed to the request's wrappers. This class is one if the host has declared {@code FormFilter}, and {@link RereadableRequest} is the other.
+ */
+static void takeParametersFrom(byte[] decompressed, HttpServletRequest request) {
     BodyState state = BodyState.of(request);
     if (state.form != null) {
-      state.form.decoded = decoded;
+      state.form.decompressed = decompressed;
       state.form.parameters = null;
     }
     if (state.rereadableRequest != null) {
-      state.rereadableRequest.setBody(decoded);
+      state.rereadableRequest.setBody(decompressed);
     }
   }
 
@@ -143,8 +153,8 @@ public final class FormRequest extends HttpServletRequestWrapper {
   }
 
   private byte[] pairs() {
-    if (decoded != null) {
-      return decoded;
+    if (decompressed != null) {
+      return decompressed;
     }
     try {
       return getHeader(HttpHeaders.CONTENT_ENCODING) == null ? received() : new byte[0];

@@ -7,11 +7,10 @@ import org.justonce.platform.Problem;
 import org.justonce.sql.PostponedChanges;
 
 /**
- * How an optimistic operation runs again, if its {@linkplain PostponedChanges postponed writes}
- * violate a check constraint. Its first response is then dropped, and its transaction rolled back.
- * {@code KeyedRequest.complete} then runs the second attempt in a new transaction, with a new claim
- * of the same key.
- *
+ * A second run of an operation whose first run has lost a race.
+ * 
+ * <p>An operation may read without locks, and {@linkplain PostponedChanges postpone its writes} until its response is stored. If a concurrent request has changed what it read, such as a product's stock, those writes violate a check constraint. {@code KeyedRequest.complete} then drops the first response, rolls back, claims the key again, and runs this attempt, which reads under a lock.
+ * 
  * <p>It is internal, and not part of the library's API.
  */
 @FunctionalInterface

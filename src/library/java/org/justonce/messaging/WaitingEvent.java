@@ -16,15 +16,16 @@ import org.justonce.log.TraceContext;
 import org.justonce.messaging.jms.OutgoingMessage;
 
 /**
- * An event that has not been sent. Public for JPA.
+ * A row of the outbox that has not been sent, and the JMS message that it becomes. It is public
+ * because JPA constructs it.
  *
- * @param id its own
- * @param stream what it shares with the others of one order
- * @param sequence its place among them
- * @param type in the past tense
- * @param payload the whole message
- * @param traceContext of what has caused it, as {@link TraceContext#stored}; null for one of an
- *     earlier release
+ * @param stream the events of one stream, such as one purchase, are sent in their sequence
+ * @param sequence the event's position in its stream
+ * @param type such as {@code order.paid}
+ * @param payload the message's body: the JSON object that {@link Outbox} writes, with the
+ *     application's content in its field {@code data}
+ * @param traceContext of the request or message that has caused it, as {@link
+ *     TraceContext#stored}; may be null
  * @param createdAt when it happened; null when that does not matter
  */
 public record WaitingEvent(
@@ -73,10 +74,9 @@ public record WaitingEvent(
   }
 
   /**
-   * The same with a destination of its own. It stands in the payload, so that tables of earlier
-   * releases hold it.
-   */
-  WaitingEvent boundFor(String destination) {
+ * Returns this event with its own destination, in place of the topic. The table has no column for that, so it becomes the first field of the payload.
+ */
+WaitingEvent boundFor(String destination) {
     String field = "{\"destination\":\"" + destination + "\",";
     if (!DESTINATION.matcher(field).matches()) {
       throw new IllegalArgumentException(

@@ -1,6 +1,7 @@
 package org.justonce.admin;
 
 import java.util.List;
+import org.justonce.broker.OutboundDestinations;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.justonce.catalogue.StockMovementsListener;
@@ -25,7 +26,7 @@ public final class ConsumedQueues {
                 OrdersListener.CONSUMER,
                 StockMovementsListener.CONSUMER)
             .map(names::queue);
-    return Stream.concat(inputs, names.outbound().stream()).toList();
+    return Stream.concat(inputs, OutboundDestinations.of(names).stream()).toList();
   }
 
   /**

@@ -178,7 +178,7 @@ final class ArtemisBroker {
           queue.queue(), addressSettings(settings, names.deadLetters(queue)));
     }
     for (String deadLetters :
-        Stream.concat(queues.stream(), names.outbound().stream())
+        Stream.concat(queues.stream(), OutboundDestinations.of(names).stream())
             .map(names::deadLetters)
             .distinct()
             .toList()) {

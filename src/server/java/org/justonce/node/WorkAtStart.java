@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
-import org.justonce.container.OwnCall;
 import org.justonce.dialect.SqlFailures;
 import org.justonce.dialect.StoreFailure;
 import org.justonce.platform.Database;

@@ -16,16 +16,21 @@ import org.justonce.text.Sha256;
  * and the body as received, each with its length in front so that no byte can move from one part to
  * the next. An absent query and an empty one differ.
  *
- * @param values as this release reckons it, and as others do whose records it understands; each
- *     {@code v1:}, where 1 is the version, and 64 hexadecimal digits. The first is stored
+ * <p>A request can have several hashes, so that it matches a record that was stored with any of
+ * them. A prefix names the kind of each: {@code v1:} for the hash above, {@code c1:} for a hash of
+ * the content, and {@code a1:} for a hash that includes credentials. The digit is the version.
+ *
+ * @param values the hashes with their prefixes; a new record stores the first
  * @param coversCredentials whether the first value also depends on the caller's {@link Credentials}
  */
 public record Fingerprint(List<String> values, boolean coversCredentials) {
 
   private static final String VERSION = "v1:";
 
-  /** Of what a body says, whatever its bytes. A request that has no such value is another one. */
-  private static final String OF_CONTENT = "c1:";
+  /**
+ * A hash of a body's content, where equal content may come as different bytes.
+ */
+private static final String OF_CONTENT = "c1:";
 
   /** Followed by a short tag of the request alone, and a hash of request and credentials. */
   private static final String WITH_CREDENTIALS = "a1:";
@@ -122,16 +127,17 @@ public record Fingerprint(List<String> values, boolean coversCredentials) {
   }
 
   /**
-   * Whether the two can be compared; if not, one is of a release that reckons otherwise, and equal
-   * requests look different.
-   */
-  public boolean isComparableTo(Fingerprint other) {
+ * Whether a request has a hash of the kind of this stored one. If not, another release has stored it, and equal requests would look different. A stored content hash is always comparable: a retry has one too, so a request without one is a different request.
+ */
+public boolean isComparableTo(Fingerprint other) {
     return value().startsWith(OF_CONTENT)
         || other.values.stream().anyMatch(value -> inVersionOf(value).isPresent());
   }
 
-  /** As the release stores it that has stored the other value; empty if this one does not know. */
-  public Optional<String> inVersionOf(String stored) {
+  /**
+ * Returns this request's hash of the same kind as the stored one, so that SQL can compare the two; empty if it has none.
+ */
+public Optional<String> inVersionOf(String stored) {
     return values.contains(stored)
         ? Optional.of(stored)
         : values.stream().filter(value -> version(value).equals(version(stored))).findFirst();

@@ -3,8 +3,7 @@ package org.justonce.idempotency.key;
 import org.justonce.container.NodeSingleton;
 
 /**
- * How this release reckons the fingerprints of requests. One that reckons them otherwise gives both
- * kinds, and stores the old one for as long as nodes may run that know no other.
+ * Computes the fingerprint of a request. It is a bean so that tests of a rolling upgrade can replace it, and so play a later release with another hash. Such a release must return both hashes, and store the old one while nodes run that know no other.
  */
 @NodeSingleton
 public class Fingerprints {

@@ -177,8 +177,8 @@ public final class KeyedRequest {
   }
 
   /**
-   * Stores the response and commits, or rolls back if such a response is not stored. Either way
-   * this request is released. Nothing of the response may have left the server yet.
+   * Ends the transaction as the response demands (see {@link Ending}), and releases this request.
+   * Nothing of the response may have left the server yet.
    *
    * @return the response to send instead: that of a second attempt, or of a concurrent request
    * @throws ProblemException 503 {@code outcome-unknown}, {@code busy}, {@code
@@ -190,21 +190,20 @@ public final class KeyedRequest {
   public Optional<FinishedResponse> complete(StoredResponse stored) {
     boolean isRepeatable = node.effects.isRepeatable(request);
     try {
-      boolean isStoredAfterRollback =
-          !response.freesKey() && StoredStatus.isStored(stored.status());
-      if (!response.allowsCommit() || (!isStoredAfterRollback && !isActive())) {
-        node.outcomes.count(ApiOutcome.NOT_STORED);
-        return Optional.empty();
-      }
-      if (response.freesKey()) {
-        // Observers of the transaction may still write, and only a commit calls them.
-        commitAfter(() -> node.store.release(claim), false);
-        node.outcomes.count(ApiOutcome.NOT_STORED);
-        return Optional.empty();
-      }
+      Ending ending = endingFor(stored);
       Optional<FinishedResponse> replacement =
-          isActive() ? commitOrAttemptAgain(stored) : storeRejectionAfterRollback(stored);
-      EffectCheck.expect(request, OnFailure.REPEATABLE);
+          switch (ending) {
+            case COMMIT_WITH_RESPONSE -> commitOrAttemptAgain(stored);
+            case STORE_AFTER_ROLLBACK -> storeRejectionAfterRollback(stored);
+            case COMMIT_AND_FREE_KEY -> commitAndFreeKey();
+            case ROLL_BACK -> Optional.empty(); // release() does that, below
+          };
+      if (ending.storesResponse()) {
+        // If sending fails now, a retry is safe: it gets the stored response.
+        EffectCheck.expect(request, OnFailure.REPEATABLE);
+      } else {
+        node.outcomes.count(ApiOutcome.NOT_STORED);
+      }
       return replacement;
     } catch (ProblemException e) {
       node.outcomes.count(ApiOutcome.of(e.problem().type()).orElse(ApiOutcome.NOT_STORED));
@@ -212,6 +211,23 @@ public final class KeyedRequest {
     } finally {
       release();
     }
+  }
+
+  private Ending endingFor(StoredResponse stored) {
+    if (!response.allowsCommit()) {
+      return Ending.ROLL_BACK;
+    }
+    if (isActive()) {
+      return response.freesKey() ? Ending.COMMIT_AND_FREE_KEY : Ending.COMMIT_WITH_RESPONSE;
+    }
+    return !response.freesKey() && StoredStatus.isStored(stored.status())
+        ? Ending.STORE_AFTER_ROLLBACK
+        : Ending.ROLL_BACK;
+  }
+
+  private Optional<FinishedResponse> commitAndFreeKey() {
+    commitAfter(() -> node.store.release(claim), false);
+    return Optional.empty();
   }
 
   /**

@@ -79,6 +79,7 @@ class RoutedOperation {
     this.providers = providers;
     this.hasKey = hasKey;
     retrySafety.operationBegins(request);
+    // Without UnknownCallerFilter there is no caller, and OperationInterceptor rejects the call.
     if (caller != null) {
       admittedThread = Thread.currentThread();
       tracker = hasKey ? beginTracking() : Optional.empty();
@@ -147,9 +148,10 @@ class RoutedOperation {
     }
     BeanCallTracker endedTracker = tracker.get();
     tracker = Optional.empty();
-    // The start cannot see that the application creates a bean's class with "new".
+    // A resource that the application creates with "new" has no interceptors, and no transaction.
     boolean hasTransaction = endedTracker.wasOperationCalled() || mayBeSessionBean();
-    // An optional key must save what a request without one saves.
+    // Without a key, the container commits after a checked exception, and an optional key must not
+    // change that. A required key has no such request to match, so that exception rolls back.
     boolean containerDecides = hasTransaction && !requiresKey();
     try {
       endedTracker.end(

@@ -39,8 +39,7 @@ import org.justonce.platform.Log;
 import org.justonce.platform.ProblemException;
 
 /**
- * The dead letter queue at the broker. Of the messages in it only those of the asked-for queue are
- * seen, as far as the broker says where they died; those of others are neither shown nor taken.
+ * Browses, redrives and discards the messages in the broker's dead letter queue. By default all destinations share one such queue, so each method takes the destination whose messages it wants, and selects them by the properties in which the broker notes their origin.
  */
 @ApplicationScoped
 public class DeadLetterQueue {
@@ -69,7 +68,10 @@ public class DeadLetterQueue {
 
   private final Map<ConsumedQueue, String> exclusions = new ConcurrentHashMap<>();
 
-  public void stepOver(ConsumedQueue from, Set<Long> numbers) {
+  /**
+ * Leaves the messages with these numbers out of all later selectors for this destination. The broker cannot convert them for a JMS client, so a browser would stop at the first of them.
+ */
+public void stepOver(ConsumedQueue from, Set<Long> numbers) {
     exclusions.put(
         from,
         numbers.stream()
@@ -103,7 +105,7 @@ public class DeadLetterQueue {
   }
 
   /**
-   * How many dead messages there are, those included that nothing tells from others.
+   * How many dead messages there are, including those without an id, which {@link #browse} omits.
    *
    * <p>Transaction: none; a transaction of the caller is left alone.
    *
@@ -246,8 +248,10 @@ public class DeadLetterQueue {
     return "(" + diedAt(from) + ")" + exclusions.getOrDefault(from, "");
   }
 
-  /** In a shared queue, a message of unknown origin is no event: subscribers must not get it. */
-  private static String diedAt(ConsumedQueue from) {
+  /**
+ * The selector for the messages that have died at this destination. Some brokers note no origin. Such a message matches every queue, or operators could never see it. It matches the topic only if the topic has a dead letter queue of its own, because a redrive would send it to all subscribers.
+ */
+private static String diedAt(ConsumedQueue from) {
     String name = literal(from.queue());
     return switch (from.kind()) {
       case QUEUE ->
@@ -282,7 +286,7 @@ public class DeadLetterQueue {
     return "'" + text.replace("'", "''") + "'";
   }
 
-  /** Empty for a message that nothing tells from others: one that was sent here, and never died. */
+  /** Empty for a message without any id, such as one that was sent directly to this queue. */
   private static Optional<DeadLetterId> id(Message message, ConsumedQueue from)
       throws JMSException {
     Long number = message.getObjectProperty(ORIGINAL_NUMBER) instanceof Long given ? given : null;

@@ -2,14 +2,14 @@ package org.justonce.messaging.inbox;
 
 import jakarta.enterprise.context.Dependent;
 
-/** Says what the application's effects do with an error of the database. */
+/**
+ * Says whether a message's effect may catch an error of the database and go on. The database may then have rolled back unnoticed, so {@link InboxStore#requireEntry} reads the entry again after each effect, which costs a round trip.
+ * 
+ * <p>The default is safe for every host. A host that knows better, as the Justonce server does, replaces this bean with an {@code @Alternative}.
+ */
 @Dependent
 public class EffectErrors {
 
-  /**
-   * Whether an effect may catch such an error and go on. The inbox then reads its entry again after
-   * each effect, which costs a round trip.
-   */
   public boolean mayBeSwallowed() {
     return true;
   }

@@ -45,14 +45,6 @@ public final class Destinations {
     return settings.apply("justonce.outbox.topic").map(prefix()::concat);
   }
 
-  /** Returns where others consume what this application sends: its topic, and the reply queues. */
-  public List<ConsumedQueue> outbound() {
-    return Stream.concat(
-            topic().map(name -> new ConsumedQueue("order-events", name, Kind.TOPIC)).stream(),
-            Stream.of(new ConsumedQueue("replies", "answers", Kind.QUEUE_PREFIX)))
-        .toList();
-  }
-
   /** Returns the dead-letter queue's name. A name built from the queue's already has the prefix. */
   public String deadLetters(ConsumedQueue queue) {
     String pattern = deadLetterPattern();

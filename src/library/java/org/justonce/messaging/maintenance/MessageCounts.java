@@ -45,13 +45,13 @@ class MessageCounts {
   }
 
   /**
-   * Counts, by indexes that hold little more than what is counted. What is asked for by CASE is
-   * looked up in the event's own stream: as in {@link OutboxClaims}, the other indexes only seem to
-   * be short, as long as the database believes that nothing waits or is parked.
-   *
-   * <p>Transaction: a new one.
-   */
-  @Transactional(Transactional.TxType.REQUIRES_NEW)
+ * Counts without reading the events that were sent.
+ * 
+ * <p>A condition inside {@code CASE} cannot use an index. That makes the database find an event's neighbours by the index on stream and sequence. While its statistics say that nothing waits or is parked, it would otherwise scan the index of all waiting or parked events for each row.
+ * 
+ * <p>Transaction: a new one.
+ */
+@Transactional(Transactional.TxType.REQUIRES_NEW)
   Counted count() {
     database.connect();
     long unsent = count("SELECT COUNT(e) FROM OutboxEvent e WHERE e.sentAt IS NULL");
@@ -70,8 +70,10 @@ class MessageCounts {
     return entityManager.createQuery(query, Long.class).getSingleResult();
   }
 
-  /** Sorted by the time of sending first, so that no other index than its own is tried. */
-  private double oldestWaitingSeconds() {
+  /**
+ * {@code sentAt} is null in all these rows. Sorting by it first keeps the database from scanning the index on {@code createdAt}, which has the sent events too.
+ */
+private double oldestWaitingSeconds() {
     return entityManager
         .createQuery(
             """

@@ -2,7 +2,11 @@ package org.justonce.messaging.outbox;
 
 import jakarta.enterprise.context.Dependent;
 
-/** Says who uses the table {@code outbox}. */
+/**
+ * Says whether this application has the table {@code outbox} to itself.
+ * 
+ * <p>The default is safe for every host. A host that knows better, as the Justonce server does, replaces this bean with an {@code @Alternative}.
+ */
 @Dependent
 public class OutboxTable {
 

@@ -15,12 +15,9 @@ import org.justonce.throttle.Pace;
 final class Relay {
 
   /**
-   * A batch begins where the one before has ended, since walking over what was just sent costs more
-   * and more. But after so long, or so many, it begins at the start, since events wait there whose
-   * transactions have lasted longer than those of others. A pass in which all belongs to others is
-   * the last.
-   */
-  private static final Duration PASS = Duration.ofMillis(500);
+ * The longest time, and the most batches, after which a pass of {@link #relayAll} ends.
+ */
+private static final Duration PASS = Duration.ofMillis(500);
 
   private static final int BATCHES_OF_A_PASS = 50;
 
@@ -34,7 +31,7 @@ final class Relay {
 
   private static final Log LOG = Log.of(Relay.class);
 
-  private final OutboxScanCursor start = new OutboxScanCursor();
+  private final OutboxScanCursor cursor = new OutboxScanCursor();
   private final String owner;
   private final OutboxClaims claims;
 
@@ -105,7 +102,7 @@ final class Relay {
       pace.isLevel();
       if (!isDone) {
 
-        start.requestFullScan();
+        cursor.requestFullScan();
       }
     }
   }
@@ -122,34 +119,42 @@ final class Relay {
 
   /** The next run finds also what has waited for long, as an event does that was parked. */
   void lookFromTheFirst() {
-    start.requestFullScan();
+    cursor.requestFullScan();
   }
 
   /** The next runs find this event, however old its id is. */
   void lookBackTo(String eventId) {
-    start.include(eventId);
+    cursor.include(eventId);
   }
 
+  /**
+   * Sends batches in passes. Within a pass, each batch begins after the last id of the one before,
+   * because scanning what was just sent gets slower and slower. That misses an event with an older
+   * id whose transaction has committed meanwhile, so the next pass begins at the cursor again. The
+   * run ends after a pass that has claimed nothing, or whose first batch was not full.
+   */
   private void relayAll() {
     if (brokerIsDoubtful || System.nanoTime() - lookedAt >= LOOK_INTERVAL.toNanos()) {
       lookForBroker();
     }
-    String begin = start.next();
-    String from = begin;
-    long beganAt = System.nanoTime();
-    boolean hasClaimed = false;
+    String startOfPass = cursor.next();
+    String startOfBatch = startOfPass;
+    long passBeganAt = System.nanoTime();
+    boolean passHasClaimed = false;
     for (int batches = 1; !Thread.currentThread().isInterrupted(); batches++) {
-
-      OutboxClaims.Claimed claimed = relayBatch(from);
-      hasClaimed |= !claimed.streams().isEmpty();
-      boolean more = claimed.seen() == batch;
-      boolean isLongPass = System.nanoTime() - beganAt >= PASS.toNanos();
-      if (more && !isLongPass && batches % BATCHES_OF_A_PASS != 0) {
-        from = claimed.last();
-      } else if (hasClaimed && (more || !from.equals(begin))) {
-        from = begin;
-        beganAt = System.nanoTime();
-        hasClaimed = false;
+      OutboxClaims.Claimed claimed = relayBatch(startOfBatch);
+      passHasClaimed |= !claimed.streams().isEmpty();
+      boolean isBatchFull = claimed.seen() == batch;
+      boolean isPassOver =
+          !isBatchFull
+              || System.nanoTime() - passBeganAt >= PASS.toNanos()
+              || batches % BATCHES_OF_A_PASS == 0;
+      if (!isPassOver) {
+        startOfBatch = claimed.last();
+      } else if (passHasClaimed && (isBatchFull || !startOfBatch.equals(startOfPass))) {
+        startOfBatch = startOfPass;
+        passBeganAt = System.nanoTime();
+        passHasClaimed = false;
       } else {
         return;
       }

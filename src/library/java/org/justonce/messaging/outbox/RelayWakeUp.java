@@ -16,7 +16,9 @@ import java.util.function.BinaryOperator;
 import org.justonce.background.WakeUp;
 import org.justonce.container.NodeSingleton;
 
-/** Wakes the relay of this node as soon as an event is committed, or retried, here. */
+/**
+ * Wakes the relay of this node as soon as an event is committed or retried here. The relay usually scans only the event ids of the last minute (see {@link OutboxScanCursor}), so this also tells it how far back it must scan.
+ */
 @NodeSingleton
 public class RelayWakeUp {
   private static final BinaryOperator<String> SMALLER =
@@ -66,13 +68,17 @@ public class RelayWakeUp {
     wakeUp.now();
   }
 
-  /** Whether events were retried here since this was asked last; they may be old. */
-  boolean takeRetried() {
+  /**
+ * Whether an operator has retried events since the last call. They may have any age.
+ */
+boolean takeRetried() {
     return hasRetried.getAndSet(false);
   }
 
-  /** The smallest id of the events that were committed here since this was asked last. */
-  Optional<String> takeSmallestId() {
+  /**
+ * The oldest id among the events committed here since the last call. Ids sort by time.
+ */
+Optional<String> takeSmallestId() {
     return Optional.ofNullable(smallestId.getAndSet(null));
   }
 

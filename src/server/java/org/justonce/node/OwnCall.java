@@ -1,4 +1,4 @@
-package org.justonce.container;
+package org.justonce.node;
 
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionManagement;
@@ -7,9 +7,8 @@ import jakarta.enterprise.context.Dependent;
 import java.util.Optional;
 
 /**
- * Work in a call of the container's own. A connection that is lost in the middle of a transaction
- * makes the call fail that has used it, also when the work itself was done by another one since.
- *
+ * Runs work in an EJB call of its own. The container fails a call that has lost a connection during a transaction, even if a retry on another connection has succeeded since. With this bean only the inner call fails, and not the startup bean that retries.
+ * 
  * <p>Transaction: the work's own.
  */
 @Dependent
