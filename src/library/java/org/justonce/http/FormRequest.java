@@ -71,9 +71,10 @@ public final class FormRequest extends HttpServletRequestWrapper {
   }
 
   /**
- * Serves a body that has been read already, and its parameters if it is a form. {@link RereadableRequest} delegates to it.
- */
-FormRequest(HttpServletRequest request, byte[] decompressed) {
+   * Serves a body that has been read already, and its parameters if it is a form. {@link
+   * RereadableRequest} delegates to it.
+   */
+  FormRequest(HttpServletRequest request, byte[] decompressed) {
     this(request, decompressed.length);
     this.received = decompressed;
     this.decompressed = decompressed;
@@ -124,9 +125,11 @@ FormRequest(HttpServletRequest request, byte[] decompressed) {
   }
 
   /**
- * Hands the body that {@link RequestBody} has read and decompressed to the request's wrappers. This class is one if the host has declared {@code FormFilter}, and {@link RereadableRequest} is the other.
- */
-static void takeParametersFrom(byte[] decompressed, HttpServletRequest request) {
+   * Hands the body that {@link RequestBody} has read and decompressed to the request's wrappers.
+   * This class is one if the host has declared {@code FormFilter}, and {@link RereadableRequest} is
+   * the other.
+   */
+  static void takeParametersFrom(byte[] decompressed, HttpServletRequest request) {
     BodyState state = BodyState.of(request);
     if (state.form != null) {
       state.form.decompressed = decompressed;

@@ -8,9 +8,13 @@ import org.justonce.sql.PostponedChanges;
 
 /**
  * A second run of an operation whose first run has lost a race.
- * 
- * <p>An operation may read without locks, and {@linkplain PostponedChanges postpone its writes} until its response is stored. If a concurrent request has changed what it read, such as a product's stock, those writes violate a check constraint. {@code KeyedRequest.complete} then drops the first response, rolls back, claims the key again, and runs this attempt, which reads under a lock.
- * 
+ *
+ * <p>An operation may read without locks, and {@linkplain PostponedChanges postpone its writes}
+ * until its response is stored. If a concurrent request has changed what it read, such as a
+ * product's stock, those writes violate a check constraint. {@code KeyedRequest.complete} then
+ * drops the first response, rolls back, claims the key again, and runs this attempt, which reads
+ * under a lock.
+ *
  * <p>It is internal, and not part of the library's API.
  */
 @FunctionalInterface

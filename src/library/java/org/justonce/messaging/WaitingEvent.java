@@ -24,8 +24,8 @@ import org.justonce.messaging.jms.OutgoingMessage;
  * @param type such as {@code order.paid}
  * @param payload the message's body: the JSON object that {@link Outbox} writes, with the
  *     application's content in its field {@code data}
- * @param traceContext of the request or message that has caused it, as {@link
- *     TraceContext#stored}; may be null
+ * @param traceContext of the request or message that has caused it, as {@link TraceContext#stored};
+ *     may be null
  * @param createdAt when it happened; null when that does not matter
  */
 public record WaitingEvent(
@@ -74,9 +74,10 @@ public record WaitingEvent(
   }
 
   /**
- * Returns this event with its own destination, in place of the topic. The table has no column for that, so it becomes the first field of the payload.
- */
-WaitingEvent boundFor(String destination) {
+   * Returns this event with its own destination, in place of the topic. The table has no column for
+   * that, so it becomes the first field of the payload.
+   */
+  WaitingEvent boundFor(String destination) {
     String field = "{\"destination\":\"" + destination + "\",";
     if (!DESTINATION.matcher(field).matches()) {
       throw new IllegalArgumentException(

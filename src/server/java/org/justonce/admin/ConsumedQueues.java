@@ -1,9 +1,9 @@
 package org.justonce.admin;
 
 import java.util.List;
-import org.justonce.broker.OutboundDestinations;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.justonce.broker.OutboundDestinations;
 import org.justonce.catalogue.StockMovementsListener;
 import org.justonce.messaging.ConsumedQueue;
 import org.justonce.messaging.jms.Destinations;

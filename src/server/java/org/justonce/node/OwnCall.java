@@ -7,8 +7,10 @@ import jakarta.enterprise.context.Dependent;
 import java.util.Optional;
 
 /**
- * Runs work in an EJB call of its own. The container fails a call that has lost a connection during a transaction, even if a retry on another connection has succeeded since. With this bean only the inner call fails, and not the startup bean that retries.
- * 
+ * Runs work in an EJB call of its own. The container fails a call that has lost a connection during
+ * a transaction, even if a retry on another connection has succeeded since. With this bean only the
+ * inner call fails, and not the startup bean that retries.
+ *
  * <p>Transaction: the work's own.
  */
 @Dependent

@@ -7,7 +7,6 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.justonce.fixture.ProductSources;
@@ -20,18 +19,7 @@ class ApprovalGateArchitectureTest {
 
   private static final String ACTION_TYPE = "MoneyAction";
 
-  private final JavaClasses productClasses =
-      new ClassFileImporter()
-          .withImportOption(ProductSources.withoutTests())
-          .importPackages(
-              Stream.concat(
-                      MoneyMethods.PACKAGES.stream(),
-                      Stream.of(
-                          "org.justonce.admin",
-                          "org.justonce.console",
-                          "org.justonce.inquiry",
-                          "org.justonce.provider"))
-                  .toList());
+  private final JavaClasses productClasses = ProductSources.classes();
   private final Set<String> moneyMethods =
       MoneyMethods.findIn(productClasses, MoneyMethods.PACKAGES.toArray(String[]::new));
 

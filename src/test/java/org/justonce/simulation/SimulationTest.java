@@ -3,7 +3,6 @@ package org.justonce.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -133,11 +132,7 @@ class SimulationTest {
     String[] packages =
         Stream.concat(MoneyMethods.PACKAGES.stream(), Stream.of("org.justonce.admin.approval"))
             .toArray(String[]::new);
-    return MoneyMethods.findIn(
-        new ClassFileImporter()
-            .withImportOption(ProductSources.withoutTests())
-            .importPackages(packages),
-        packages);
+    return MoneyMethods.findIn(ProductSources.classes(), packages);
   }
 
   private Optional<Failure> failureOf(long seed, List<Integer> steps) {

@@ -27,10 +27,8 @@ public record Fingerprint(List<String> values, boolean coversCredentials) {
 
   private static final String VERSION = "v1:";
 
-  /**
- * A hash of a body's content, where equal content may come as different bytes.
- */
-private static final String OF_CONTENT = "c1:";
+  /** A hash of a body's content, where equal content may come as different bytes. */
+  private static final String OF_CONTENT = "c1:";
 
   /** Followed by a short tag of the request alone, and a hash of request and credentials. */
   private static final String WITH_CREDENTIALS = "a1:";
@@ -127,17 +125,20 @@ private static final String OF_CONTENT = "c1:";
   }
 
   /**
- * Whether a request has a hash of the kind of this stored one. If not, another release has stored it, and equal requests would look different. A stored content hash is always comparable: a retry has one too, so a request without one is a different request.
- */
-public boolean isComparableTo(Fingerprint other) {
+   * Whether a request has a hash of the kind of this stored one. If not, another release has stored
+   * it, and equal requests would look different. A stored content hash is always comparable: a
+   * retry has one too, so a request without one is a different request.
+   */
+  public boolean isComparableTo(Fingerprint other) {
     return value().startsWith(OF_CONTENT)
         || other.values.stream().anyMatch(value -> inVersionOf(value).isPresent());
   }
 
   /**
- * Returns this request's hash of the same kind as the stored one, so that SQL can compare the two; empty if it has none.
- */
-public Optional<String> inVersionOf(String stored) {
+   * Returns this request's hash of the same kind as the stored one, so that SQL can compare the
+   * two; empty if it has none.
+   */
+  public Optional<String> inVersionOf(String stored) {
     return values.contains(stored)
         ? Optional.of(stored)
         : values.stream().filter(value -> version(value).equals(version(stored))).findFirst();

@@ -11,9 +11,12 @@ import org.justonce.idempotency.servlet.ServletOutput;
 import org.justonce.platform.Problem;
 
 /**
- * The response of a keyed request on its way through the response filters. It decides whether the request's transaction may commit, and whether the key is used up then.
- * 
- * <p>By default, only a response that is {@linkplain StoredStatus stored} commits. For a host's operation, the library follows the beans, and calls {@link #keepWork} if their work would commit without a key.
+ * The response of a keyed request on its way through the response filters. It decides whether the
+ * request's transaction may commit, and whether the key is used up then.
+ *
+ * <p>By default, only a response that is {@linkplain StoredStatus stored} commits. For a host's
+ * operation, the library follows the beans, and calls {@link #keepWork} if their work would commit
+ * without a key.
  */
 public final class PendingResponse {
 
@@ -52,9 +55,11 @@ public final class PendingResponse {
   }
 
   /**
- * Whether the statuses before and after the filters both allow a commit. Both are those of Jakarta REST: they show whether the operation has failed, whatever it has put into the servlet response.
- */
-public boolean allowsCommit() {
+   * Whether the statuses before and after the filters both allow a commit. Both are those of
+   * Jakarta REST: they show whether the operation has failed, whatever it has put into the servlet
+   * response.
+   */
+  public boolean allowsCommit() {
     return allowsCommitWith(filteredStatus) && allowsCommitWith(ofOperation.status());
   }
 
@@ -63,9 +68,11 @@ public boolean allowsCommit() {
   }
 
   /**
- * An operation may store the key with its effect, as a refund does, and so reject a different request under that key after the record has expired. That rejection must not be stored, because a late retry of the real request would then get a conflict, and take a new key.
- */
-private boolean isKeyOfAnotherRequest() {
+   * An operation may store the key with its effect, as a refund does, and so reject a different
+   * request under that key after the record has expired. That rejection must not be stored, because
+   * a late retry of the real request would then get a conflict, and take a new key.
+   */
+  private boolean isKeyOfAnotherRequest() {
     return ofOperation != null
         && ofOperation.entity() instanceof Problem problem
         && problem.type() == IdempotencyProblem.KEY_REUSED;

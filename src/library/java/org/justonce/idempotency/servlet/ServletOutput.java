@@ -24,12 +24,15 @@ import org.justonce.platform.Log;
 import org.justonce.platform.Problem;
 
 /**
- * What an operation has put directly into the {@code HttpServletResponse}, where Jakarta REST does not see it. It becomes part of the stored response, and is sent after the commit. For a request with a key, the filters call:
- * 
+ * What an operation has put directly into the {@code HttpServletResponse}, where Jakarta REST does
+ * not see it. It becomes part of the stored response, and is sent after the commit. For a request
+ * with a key, the filters call:
+ *
  * <ol>
  *   <li>{@link #hold} before the operation, so that nothing leaves the server;
  *   <li>{@link #mergeInto} and {@link #addTo}, to make one response of both, which is stored;
- *   <li>after the commit, {@link #writeBodyTo} if Jakarta REST sends an entity, {@link #release} if it sends none, or {@link #discard} if another response replaces this one.
+ *   <li>after the commit, {@link #writeBodyTo} if Jakarta REST sends an entity, {@link #release} if
+ *       it sends none, or {@link #discard} if another response replaces this one.
  * </ol>
  */
 public final class ServletOutput {
@@ -81,9 +84,12 @@ public final class ServletOutput {
   }
 
   /**
- * Makes the response of Jakarta REST what the caller would get without a key. A status that the operation has fixed in the servlet response wins. If the operation has finished that response, as by {@code sendRedirect}, the entity and headers of Jakarta REST are dropped. But an error of Jakarta REST replaces a success in the servlet response, because the work may be rolled back.
- */
-public void mergeInto(ContainerResponseContext response) {
+   * Makes the response of Jakarta REST what the caller would get without a key. A status that the
+   * operation has fixed in the servlet response wins. If the operation has finished that response,
+   * as by {@code sendRedirect}, the entity and headers of Jakarta REST are dropped. But an error of
+   * Jakarta REST replaces a success in the servlet response, because the work may be rolled back.
+   */
+  public void mergeInto(ContainerResponseContext response) {
     held.endHold();
     if (isReplacedBy(response.getStatus())) {
       held.discard();

@@ -32,9 +32,11 @@ record Caller(SecurityContext security, String name, String keyScope) {
   }
 
   /**
- * Whether a filter has changed the caller after the key was claimed, so that the key belongs to the wrong one. Under the same name, that shows as another key scope. Another name alone is fine: the operation itself may log in or out, which keeps the security context.
- */
-boolean wasReplacedBy(Caller later) {
+   * Whether a filter has changed the caller after the key was claimed, so that the key belongs to
+   * the wrong one. Under the same name, that shows as another key scope. Another name alone is
+   * fine: the operation itself may log in or out, which keeps the security context.
+   */
+  boolean wasReplacedBy(Caller later) {
     return Objects.equals(name, later.name)
         ? !Objects.equals(keyScope, later.keyScope)
         : !security.equals(later.security);

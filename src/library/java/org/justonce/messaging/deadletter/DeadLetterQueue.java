@@ -39,7 +39,9 @@ import org.justonce.platform.Log;
 import org.justonce.platform.ProblemException;
 
 /**
- * Browses, redrives and discards the messages in the broker's dead letter queue. By default all destinations share one such queue, so each method takes the destination whose messages it wants, and selects them by the properties in which the broker notes their origin.
+ * Browses, redrives and discards the messages in the broker's dead letter queue. By default all
+ * destinations share one such queue, so each method takes the destination whose messages it wants,
+ * and selects them by the properties in which the broker notes their origin.
  */
 @ApplicationScoped
 public class DeadLetterQueue {
@@ -69,9 +71,10 @@ public class DeadLetterQueue {
   private final Map<ConsumedQueue, String> exclusions = new ConcurrentHashMap<>();
 
   /**
- * Leaves the messages with these numbers out of all later selectors for this destination. The broker cannot convert them for a JMS client, so a browser would stop at the first of them.
- */
-public void stepOver(ConsumedQueue from, Set<Long> numbers) {
+   * Leaves the messages with these numbers out of all later selectors for this destination. The
+   * broker cannot convert them for a JMS client, so a browser would stop at the first of them.
+   */
+  public void stepOver(ConsumedQueue from, Set<Long> numbers) {
     exclusions.put(
         from,
         numbers.stream()
@@ -249,9 +252,12 @@ public void stepOver(ConsumedQueue from, Set<Long> numbers) {
   }
 
   /**
- * The selector for the messages that have died at this destination. Some brokers note no origin. Such a message matches every queue, or operators could never see it. It matches the topic only if the topic has a dead letter queue of its own, because a redrive would send it to all subscribers.
- */
-private static String diedAt(ConsumedQueue from) {
+   * The selector for the messages that have died at this destination. Some brokers note no origin.
+   * Such a message matches every queue, or operators could never see it. It matches the topic only
+   * if the topic has a dead letter queue of its own, because a redrive would send it to all
+   * subscribers.
+   */
+  private static String diedAt(ConsumedQueue from) {
     String name = literal(from.queue());
     return switch (from.kind()) {
       case QUEUE ->

@@ -3,9 +3,12 @@ package org.justonce.messaging.inbox;
 import jakarta.enterprise.context.Dependent;
 
 /**
- * Says whether a message's effect may catch an error of the database and go on. The database may then have rolled back unnoticed, so {@link InboxStore#requireEntry} reads the entry again after each effect, which costs a round trip.
- * 
- * <p>The default is safe for every host. A host that knows better, as the Justonce server does, replaces this bean with an {@code @Alternative}.
+ * Says whether a message's effect may catch an error of the database and go on. The database may
+ * then have rolled back unnoticed, so {@link InboxStore#requireEntry} reads the entry again after
+ * each effect, which costs a round trip.
+ *
+ * <p>The default is safe for every host. A host that knows better, as the Justonce server does,
+ * replaces this bean with an {@code @Alternative}.
  */
 @Dependent
 public class EffectErrors {

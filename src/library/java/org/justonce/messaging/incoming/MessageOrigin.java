@@ -28,9 +28,11 @@ public record MessageOrigin(String sender, String id, String correlationId) {
   private static final String JMS_ID_PREFIX = "ID:";
 
   /**
- * Takes the id from the property {@link IdempotentReceiver#MESSAGE_ID}, an outbox's event, AMQP or JMS, in that order. A dead letter that is sent again may have its first {@code JMSMessageID} in {@code MESSAGE_ID}. That is only the broker's id, so an event's id still wins.
- */
-public static MessageOrigin of(Message message) throws JMSException {
+   * Takes the id from the property {@link IdempotentReceiver#MESSAGE_ID}, an outbox's event, AMQP
+   * or JMS, in that order. A dead letter that is sent again may have its first {@code JMSMessageID}
+   * in {@code MESSAGE_ID}. That is only the broker's id, so an event's id still wins.
+   */
+  public static MessageOrigin of(Message message) throws JMSException {
     MessageOrigin origin = ofHeaders(message);
     return origin.id == null || origin.id.startsWith(JMS_ID_PREFIX)
         ? ReceivedEvent.id(message)
@@ -40,14 +42,16 @@ public static MessageOrigin of(Message message) throws JMSException {
   }
 
   /**
- * Returns the other ids under which the inbox may have stored this message, so that it is still a duplicate after a change of the set-up:
- * 
- * <ul>
- *   <li>the id without its sender, from before an operator let the broker set {@code justonceSender};
- *   <li>an event's {@code JMSMessageID}, under which releases up to 1.3.0 stored it.
- * </ul>
- */
-static List<String> earlierInboxIds(Message message) throws JMSException {
+   * Returns the other ids under which the inbox may have stored this message, so that it is still a
+   * duplicate after a change of the set-up:
+   *
+   * <ul>
+   *   <li>the id without its sender, from before an operator let the broker set {@code
+   *       justonceSender};
+   *   <li>an event's {@code JMSMessageID}, under which releases up to 1.3.0 stored it.
+   * </ul>
+   */
+  static List<String> earlierInboxIds(Message message) throws JMSException {
     String current = of(message).inboxId();
     MessageOrigin origin = ofHeaders(message);
     return Stream.of(origin.inboxId(), origin.id)

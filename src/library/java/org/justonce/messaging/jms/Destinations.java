@@ -1,13 +1,10 @@
 package org.justonce.messaging.jms;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.justonce.messaging.ConsumedQueue;
-import org.justonce.messaging.ConsumedQueue.Kind;
 
 /**
  * Resolves the names of the queues and the topic. Each name has its own setting, and is prefixed

@@ -6,7 +6,6 @@ import jakarta.persistence.EntityManager;
 import jakarta.transaction.Transactional;
 import java.time.Duration;
 import java.time.Instant;
-import org.justonce.messaging.outbox.OutboxClaims;
 import org.justonce.platform.Database;
 import org.justonce.sql.LayersUnit;
 import org.justonce.sql.StoredInstant;
@@ -45,13 +44,15 @@ class MessageCounts {
   }
 
   /**
- * Counts without reading the events that were sent.
- * 
- * <p>A condition inside {@code CASE} cannot use an index. That makes the database find an event's neighbours by the index on stream and sequence. While its statistics say that nothing waits or is parked, it would otherwise scan the index of all waiting or parked events for each row.
- * 
- * <p>Transaction: a new one.
- */
-@Transactional(Transactional.TxType.REQUIRES_NEW)
+   * Counts without reading the events that were sent.
+   *
+   * <p>A condition inside {@code CASE} cannot use an index. That makes the database find an event's
+   * neighbours by the index on stream and sequence. While its statistics say that nothing waits or
+   * is parked, it would otherwise scan the index of all waiting or parked events for each row.
+   *
+   * <p>Transaction: a new one.
+   */
+  @Transactional(Transactional.TxType.REQUIRES_NEW)
   Counted count() {
     database.connect();
     long unsent = count("SELECT COUNT(e) FROM OutboxEvent e WHERE e.sentAt IS NULL");
@@ -71,9 +72,10 @@ class MessageCounts {
   }
 
   /**
- * {@code sentAt} is null in all these rows. Sorting by it first keeps the database from scanning the index on {@code createdAt}, which has the sent events too.
- */
-private double oldestWaitingSeconds() {
+   * {@code sentAt} is null in all these rows. Sorting by it first keeps the database from scanning
+   * the index on {@code createdAt}, which has the sent events too.
+   */
+  private double oldestWaitingSeconds() {
     return entityManager
         .createQuery(
             """

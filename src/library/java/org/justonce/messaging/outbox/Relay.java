@@ -14,10 +14,8 @@ import org.justonce.throttle.Pace;
 /** One relay of a node: claims streams of the outbox, sends them, and marks what was sent. */
 final class Relay {
 
-  /**
- * The longest time, and the most batches, after which a pass of {@link #relayAll} ends.
- */
-private static final Duration PASS = Duration.ofMillis(500);
+  /** The longest time, and the most batches, after which a pass of {@link #relayAll} ends. */
+  private static final Duration PASS = Duration.ofMillis(500);
 
   private static final int BATCHES_OF_A_PASS = 50;
 

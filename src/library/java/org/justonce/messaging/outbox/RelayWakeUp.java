@@ -17,7 +17,9 @@ import org.justonce.background.WakeUp;
 import org.justonce.container.NodeSingleton;
 
 /**
- * Wakes the relay of this node as soon as an event is committed or retried here. The relay usually scans only the event ids of the last minute (see {@link OutboxScanCursor}), so this also tells it how far back it must scan.
+ * Wakes the relay of this node as soon as an event is committed or retried here. The relay usually
+ * scans only the event ids of the last minute (see {@link OutboxScanCursor}), so this also tells it
+ * how far back it must scan.
  */
 @NodeSingleton
 public class RelayWakeUp {
@@ -68,17 +70,13 @@ public class RelayWakeUp {
     wakeUp.now();
   }
 
-  /**
- * Whether an operator has retried events since the last call. They may have any age.
- */
-boolean takeRetried() {
+  /** Whether an operator has retried events since the last call. They may have any age. */
+  boolean takeRetried() {
     return hasRetried.getAndSet(false);
   }
 
-  /**
- * The oldest id among the events committed here since the last call. Ids sort by time.
- */
-Optional<String> takeSmallestId() {
+  /** The oldest id among the events committed here since the last call. Ids sort by time. */
+  Optional<String> takeSmallestId() {
     return Optional.ofNullable(smallestId.getAndSet(null));
   }
 
