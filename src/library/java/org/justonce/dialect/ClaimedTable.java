@@ -7,7 +7,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.justonce.platform.SqlChange;
 
-/** A table whose primary key decides which of several concurrent inserts wins. */
+/**
+ * A table whose primary key decides which of several concurrent inserts wins. Callers pass only an
+ * INSERT, which suffices on Derby. PostgreSQL also needs the key's columns for {@code ON CONFLICT},
+ * and H2 and MySQL read or lock the row first, so their dialects recover the key from the
+ * statement. If that is impossible, they just run the INSERT.
+ */
 enum ClaimedTable {
   IDEMPOTENCY_RECORD("tenant, idempotency_key"),
   INBOX("consumer, message_id"),

@@ -14,8 +14,8 @@ class DerbyDialect extends PlainDialect {
   }
 
   /**
-   * Without locks, so that a row that is being taken over shows what it will be, and nobody is
-   * waited for.
+   * The purge reads uncommitted rows. So it waits for no request, and sees the new expiry of a
+   * record that a request is just claiming again.
    */
   @Override
   String purgeLockClause() {
@@ -85,7 +85,10 @@ class DerbyDialect extends PlainDialect {
     return true;
   }
 
-  /** Derby cannot pass over a row; it serves one JVM, and those that lock one there end soon. */
+  /**
+   * Derby cannot skip locked rows, so the statement waits. That is short, because Derby serves a
+   * single node, and no paused or lost node can hold the lock.
+   */
   @Override
   public String unlocked(String table, String key, String condition) {
     return condition;

@@ -89,8 +89,9 @@ class PostgresDialect extends SqlDialect {
   }
 
   /**
-   * They are planned each time, too: the plan for a large tenant does not suit a small one. JIT is
-   * off, because compiling a report can take longer than running it.
+   * Sets the timeout for the long reads of lists and reports. It also turns off cached plans,
+   * because the plan for a large tenant does not suit a small one, and JIT, because compiling such
+   * a query can take longer than running it.
    */
   @Override
   public void limitStatements(Connection connection, Duration limit) throws SQLException {
@@ -189,10 +190,10 @@ class PostgresDialect extends SqlDialect {
   }
 
   /**
-   * One statement. The clock stands in subqueries, since a volatile function cannot bound an index
-   * scan; its beginning spares walking over what the batches before have left in the index; and
-   * without sorts the planner, who must guess how many rows are over, has only the index to take
-   * them from in their order.
+   * Deletes a batch in one statement, which always uses the index on the due time. The clock is
+   * read in subqueries, since a volatile function cannot bound an index scan. The bound {@code
+   * from} skips the dead index entries of earlier batches. And sorting is off, so the planner
+   * cannot prefer a table scan when it guesses the number of expired rows wrongly.
    */
   @Override
   public PurgedBatch purge(Connection connection, PurgeRule rule, Timestamp from, int limit)

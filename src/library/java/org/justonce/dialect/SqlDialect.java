@@ -14,7 +14,8 @@ import org.justonce.platform.Database;
 import org.justonce.platform.SqlChange;
 
 /**
- * What differs between the databases: it and its kinds know their SQL, and it their error codes.
+ * What differs between the databases. Each subclass has the SQL of one, and this class classifies
+ * the error codes of all.
  *
  * <p>Sources: [1] PostgreSQL documentation, appendix A (error codes). [2] Apache Derby reference
  * manual, "SQL error messages and exceptions".
@@ -257,15 +258,16 @@ public abstract class SqlDialect {
 
   /**
    * The SQLState, or PostgreSQL's where that of H2, MariaDB or MySQL says too little; null for
-   * none.
+   * none. The vendor codes with five digits are H2's, and the others those of MariaDB and MySQL.
+   * PostgreSQL and Derby use none of them.
    */
   static String stateOf(SQLException failure) {
     return switch (failure.getErrorCode()) {
       case 1062 -> DUPLICATE_KEY;
       case 1205, 3572, 50200, 90131 -> LOCK_NOT_AVAILABLE;
-      case 1021, 1114 -> "53100";
-      case 1290, 1836, 90097 -> "25006";
-      case 1969, 3024 -> "57014";
+      case 1021, 1114 -> "53100"; // disk full
+      case 1290, 1836, 90097 -> "25006"; // read-only
+      case 1969, 3024 -> "57014"; // statement timeout
       default -> failure.getSQLState();
     };
   }

@@ -43,7 +43,10 @@ public final class FormRequest extends HttpServletRequestWrapper {
   /** A % without two ASCII hex digits. {@code URLDecoder} would accept {@code %+1}, for example. */
   private static final Pattern NO_ESCAPE = Pattern.compile("%(?![0-9A-Fa-f]{2})");
 
-  /** Jersey asks for the stream again before each read, and would never reach its end. */
+  /**
+   * Each reader usually gets a new stream, so that a filter and the operation both see the whole
+   * body. But Jersey asks for the stream again before each read, and would never reach its end.
+   */
   private static final boolean IS_ASKED_FOR_EACH_READ = hasJersey();
 
   private final boolean form;
@@ -126,8 +129,8 @@ public final class FormRequest extends HttpServletRequestWrapper {
 
   /**
    * Hands the body that {@link RequestBody} has read and decompressed to the request's wrappers.
-   * This class is one if the host has declared {@code FormFilter}, and {@link RereadableRequest} is
-   * the other.
+   * There may be two: this class, if the host has declared {@code FormFilter}, and a {@link
+   * RereadableRequest}. The operation gets the outer one, and a filter may hold the inner one.
    */
   static void takeParametersFrom(byte[] decompressed, HttpServletRequest request) {
     BodyState state = BodyState.of(request);

@@ -40,7 +40,9 @@ public class RequestBody {
   private int maxBytes;
 
   /**
-   * The request, such that an operation still finds its body and form in it after {@link #read}.
+   * Wraps the request, so that an operation that reads the servlet request still finds the body
+   * after {@link #read} has consumed it. The servlet filter calls this. A {@link FormRequest} needs
+   * no second wrapper, except for multipart bodies.
    */
   public static HttpServletRequest keptIn(HttpServletRequest request) {
     return BodyState.of(request).form == null || RereadableRequest.isMultipart(request)
@@ -48,7 +50,10 @@ public class RequestBody {
         : request;
   }
 
-  /** Lets such a request have the parts of a multipart body, too. */
+  /**
+   * Gives that wrapper the JAX-RS providers, with which it parses the parts of a multipart body.
+   * The container cannot do that any more once its stream is consumed.
+   */
   public static void parseWith(Providers providers, HttpServletRequest request) {
     RereadableRequest kept = BodyState.of(request).rereadableRequest;
     if (kept != null) {
@@ -145,7 +150,9 @@ public class RequestBody {
     requireWhole(request.getLength(), request.getHeaderString("Transfer-Encoding"), received);
   }
 
-  /** Also when the server, or a filter that read the body before, does not tell. */
+  /**
+   * Rejects a truncated body. A server, or a filter that has read it before, may report no error.
+   */
   private static void requireWhole(long announced, String transfer, long received) {
     if (announced >= 0 && announced != received) {
       throw unreadable("The body's length differs from its Content-Length.");
@@ -177,8 +184,8 @@ public class RequestBody {
   }
 
   /**
-   * Its superclass takes whatever is not one more whole member for the end of the stream, and calls
-   * itself for each member that holds nothing.
+   * Closes two gaps of {@link GZIPInputStream}: it ignores garbage after the last gzip member, and
+   * it recurses for each empty member, so that many of them overflow the stack.
    */
   private static final class Gunzip extends GZIPInputStream {
 

@@ -9,7 +9,10 @@ import jakarta.persistence.Table;
 import java.time.Instant;
 import java.util.Optional;
 
-/** The one row that says, to all nodes, what operators have set the fail-fast switch to. */
+/**
+ * The one row in which operators set the {@link FailFastSwitch} for all nodes: whether idempotent
+ * operations are accepted, or rejected at once with 503.
+ */
 @Entity
 @Table(name = "fail_fast_switch")
 public class FailFastSetting {
@@ -29,6 +32,7 @@ public class FailFastSetting {
   @Column(name = "changed_at")
   private Instant changedAt;
 
+  /** A node whose switch has tripped writes this column, to test whether writes work again. */
   @Column(name = "proved_at")
   private Instant provedAt;
 

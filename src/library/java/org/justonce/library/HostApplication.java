@@ -75,6 +75,11 @@ public class HostApplication implements Extension {
     }
   }
 
+  /**
+   * Lets the library see the exceptions of each bean that an idempotent operation may call, because
+   * a bean can declare that its exception does not roll back. Only a {@code REQUIRED} method would
+   * end its own transaction without a key, and joins the key's with one.
+   */
   <T> void interceptTransactionalMethods(@Observes ProcessAnnotatedType<T> event) {
     AnnotatedType<T> type = event.getAnnotatedType();
     if (!LibraryEjbs.includes(type.getJavaClass())

@@ -40,6 +40,18 @@ public class LibraryFeature implements Feature {
     if (configuration.getRuntimeType() != RuntimeType.SERVER) {
       return false;
     }
+    checkDetectionOfMappedExceptions(context);
+    PROVIDERS.stream()
+        .filter(provider -> !configuration.isRegistered(provider))
+        .forEach(context::register);
+    return true;
+  }
+
+  /**
+   * {@link OperationFilter} uses one of these internals to tell that a response was mapped from an
+   * exception, and so must roll back. The first argument supplies a class loader that sees them.
+   */
+  private void checkDetectionOfMappedExceptions(FeatureContext context) {
     boolean isJersey = context.getClass().getName().startsWith("org.glassfish.jersey.");
     ReflectionCheck.warnIfMissing(
         isJersey ? this : context,
@@ -47,9 +59,5 @@ public class LibraryFeature implements Feature {
             ? "org.glassfish.jersey.server.ContainerResponse isMappedFromException"
             : "org.jboss.resteasy.core.SynchronousDispatcher writeException",
         "An EJB that CDI does not intercept may commit after an exception.");
-    PROVIDERS.stream()
-        .filter(provider -> !configuration.isRegistered(provider))
-        .forEach(context::register);
-    return true;
   }
 }

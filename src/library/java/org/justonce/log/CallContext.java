@@ -119,13 +119,13 @@ public final class CallContext {
     return this;
   }
 
-  /** Notes which order it is about. */
+  /** Notes the id of the purchase order that the call is about. Only the order service sets it. */
   public CallContext order(String known) {
     order = known;
     return this;
   }
 
-  /** Notes under which id a message, or the event of a callback, came. */
+  /** Notes under which id a message or an inbound webhook came. */
   public CallContext message(String known) {
     message = known;
     return this;

@@ -12,14 +12,17 @@ import java.util.Optional;
 import org.justonce.text.OpaqueToken;
 
 /**
- * Names one death of a message: what finds it in the dead letter queue, and what it is known by
- * when it is no longer there. Opaque to clients.
+ * Identifies a dead letter. {@code brokersId}, {@code number} and {@code recipient} select it in
+ * the dead letter queue. {@code name} finds it in the database once it has left that queue. It is
+ * opaque to clients.
  *
  * @param brokersId its {@code JMSMessageID}; null when its producer gave none
- * @param number the one that an Artemis has given it where it died; null at other brokers
- * @param name under which its failures are noted: the message id, if it has one that can be used
+ * @param number Artemis' internal message number in the original queue; null at other brokers
+ * @param name the id that the inbox uses, usually the property {@code messageId}; else as {@link
+ *     FailedMessage#messageId}
  * @param recipient the subscription or reply queue where it died; null for a single queue, and at
- *     other brokers than Artemis. The copies of an event differ only in this
+ *     other brokers than Artemis. It tells apart the copies of one event that several subscribers
+ *     have given up
  */
 public record DeadLetterId(String brokersId, Long number, String name, String recipient) {
 

@@ -40,7 +40,9 @@ public class DeadLetters {
   private static final int LISTED_TEXT = 1_024;
   private static final int WHOLE_TEXT = 65_536;
 
-  /** For the broker, which shows a message that it does not give at once. */
+  /**
+   * A broker may list a message that it does not deliver yet, as while another redrive holds it.
+   */
   private static final Duration LONGEST_TRY = Duration.ofSeconds(10);
 
   /** The caller's own transaction must not grow old meanwhile. */
@@ -128,7 +130,8 @@ public class DeadLetters {
             CommonProblem.BUSY, "The broker lists the message but does not deliver it.");
       }
     }
-    // What another application consumes leaves no row in this database.
+    // Only other applications consume a topic or reply queues, so this database knows nothing of
+    // them.
     return from.kind() != ConsumedQueue.Kind.QUEUE || isKnown(from.consumer(), id)
         ? Redrive.NOT_DEAD
         : Redrive.UNKNOWN;

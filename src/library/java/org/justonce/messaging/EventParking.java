@@ -16,7 +16,8 @@ import org.justonce.platform.Database;
  *
  * <p>Whoever parks or retries takes the head of the event's stream first, as a relay does to claim
  * it: one statement, whose row count tells whether a relay has it. So of an operator and a relay
- * one comes first, and the other sees what it has done.
+ * one comes first, and the other sees what it has done. If a relay sends the head in between, the
+ * stream has a new head, and the method starts again.
  */
 @ApplicationScoped
 public class EventParking {
@@ -46,13 +47,13 @@ public class EventParking {
    *
    * @param waitsFor the first parked event before it in its stream, which has to be retried first;
    *     null when there is none, or the event is being sent or sent
-   * @param changed whether it was worth noting
+   * @param changed whether the event's state has changed, so that the retry belongs in an audit log
    */
   public record Retry(Outcome outcome, String waitsFor, boolean changed) {
 
     /** What happens to the event. */
     public enum Outcome {
-      /** It is not parked, does not rest, and no relay has it: the next look finds it. */
+      /** It is not parked, has no backoff, and no relay has it: the next scan finds it. */
       RETRIED,
       /** It is not parked, but an event before it is: it waits for that one. */
       BEHIND_PARKED,
@@ -80,9 +81,8 @@ public class EventParking {
   }
 
   /**
-   * Lets the next look of a relay find an event: it is no longer parked, and the rest of its stream
-   * after a refusal by the broker ends. The relay of this node looks after the commit, those of
-   * others at their next look.
+   * Lets a relay send an event: unparks it, and clears {@code claimed_until}, which holds the
+   * backoff of its stream after a rejection by the broker. This node's relay wakes at the commit.
    *
    * <p>Transaction: mandatory. A relay that has its stream keeps it, and sends as far as it has
    * seen the stream; what is no longer parked comes with the look after that.

@@ -5,8 +5,8 @@ import java.time.Instant;
 /**
  * A message that has failed and not taken effect since, as an operator sees it.
  *
- * @param consumer which of the application's doors has refused it
- * @param messageId or, for an id that cannot be used or none, a name made from the message
+ * @param consumer the name that the listener has passed to {@link IdempotentReceiver#receive}
+ * @param messageId its id; {@code no-id-…} or {@code unusable-id-…} if it has no usable one
  * @param bodyHash SHA-256 of its text, 64 hexadecimal digits; empty for what is no text
  * @param deliveryCount how often the broker had delivered it, as far as the broker knew
  * @param reason of the last failure
@@ -19,7 +19,7 @@ public record FailedMessage(
     String reason,
     Instant failedAt) {
 
-  /** Where the page behind this message begins. */
+  /** The cursor for the next page, if this message is the last of its page. */
   public MessageCursor cursor() {
     return new MessageCursor(failedAt, consumer, messageId, bodyHash);
   }

@@ -135,7 +135,8 @@ public class IdempotentReceiver {
    * The same for a message of any type, also one without a {@code JMSMessageID}.
    *
    * @param id 1 to 255 characters, the same whenever the message is sent
-   * @param fingerprint tells another message under the same id; it is the delivery's body
+   * @param fingerprint reads what identifies the content, so that a different message under the
+   *     same id is detected. The effect gets it as {@link Delivery#body}
    */
   @Transactional(Transactional.TxType.NOT_SUPPORTED)
   public void receive(
@@ -195,6 +196,7 @@ public class IdempotentReceiver {
       Consumer<Delivery> effect,
       Consumer<Delivery> onDuplicate,
       Attempts attempts) {
+    // The inbox may have stored this message under an earlier form of its id.
     Delivery delivery = received.asKnownTo(inbox::contains);
     CommitGuard guard = new CommitGuard(registry);
     transaction.runAndCommit(
@@ -204,12 +206,14 @@ public class IdempotentReceiver {
           attempts.effectBegins();
           if (isNew) {
             guard.beforeEffect();
+            // Deletes the record of earlier failures, in a round trip of the effect if it can.
             Runnable forgetFailures =
                 failures.prepareToForget(delivery.consumer(), received.identity());
             effect.accept(delivery);
             guard.requireActive();
             forgetFailures.run();
             guard.afterEffect();
+            // After an SQL error that the effect has caught, the database may have rolled back.
             inbox.requireEntry(delivery);
           } else {
             onDuplicate.accept(delivery);

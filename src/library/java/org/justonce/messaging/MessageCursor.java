@@ -9,10 +9,12 @@ import org.justonce.sql.StoredInstant;
 import org.justonce.text.OpaqueToken;
 
 /**
- * A place in a list of messages: behind the one with this instant and name. Opaque to clients.
+ * Where the next page of a list of {@link MessageQueries} begins. It holds the sort key of the last
+ * message of the page before, and is opaque to clients.
  *
- * @param at the instant of the last message seen, by which the list is ordered
- * @param bodyHash empty for what is no text
+ * @param at when that message was received, or has failed
+ * @param bodyHash tells apart the failures of different messages with one id; empty if the message
+ *     had no text
  */
 public record MessageCursor(Instant at, String consumer, String messageId, String bodyHash) {
 

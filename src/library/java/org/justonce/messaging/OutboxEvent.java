@@ -9,7 +9,11 @@ import jakarta.persistence.UniqueConstraint;
 import java.time.Instant;
 import org.justonce.platform.InstantConverter;
 
-/** An event to be told to others, written in the transaction of what it tells. */
+/**
+ * A row of the outbox: an event, stored in the transaction of what it reports. It waits until a
+ * relay claims it, sends it, and sets {@code sentAt}. An operator may hold it back by {@linkplain
+ * EventParking parking} it.
+ */
 @Entity
 @Table(name = "outbox", uniqueConstraints = @UniqueConstraint(columnNames = {"stream", "sequence"}))
 public class OutboxEvent {
@@ -26,6 +30,7 @@ public class OutboxEvent {
   @Column(columnDefinition = "TEXT")
   private String payload;
 
+  /** Has room for {@code traceparent}, a separator and the longest {@code tracestate}. */
   @Column(name = "trace_context", length = 568)
   private String traceContext;
 
@@ -37,6 +42,9 @@ public class OutboxEvent {
   @Convert(converter = InstantConverter.class)
   private Instant sentAt;
 
+  /**
+   * The relay that has claimed it, and in a shared table its application; see {@code EventOwner}.
+   */
   @Column(name = "claimed_by")
   private String claimedBy;
 

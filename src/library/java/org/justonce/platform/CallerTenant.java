@@ -33,7 +33,7 @@ public final class CallerTenant {
   /**
    * The caller belongs to no tenant.
    *
-   * @param caller null unless another layer than the container knows the caller
+   * @param caller null unless JAX-RS has a principal for the caller
    */
   private record NoTenant(Principal caller) implements Membership {}
 
@@ -63,10 +63,12 @@ public final class CallerTenant {
   }
 
   /**
-   * Gives a tenant to a caller for whom the application has set none.
+   * Gives a tenant to a caller for whom the application has set none. The library calls this before
+   * an idempotent operation, so there even an anonymous caller has a {@link #keyScope}, and gets no
+   * 403.
    *
-   * @param principal of the caller, as another layer knows it, which wins over the server's; null
-   *     for none. All callers without any principal share one tenant
+   * @param principal of the JAX-RS security context, which a filter may have set. It wins over the
+   *     servlet request's; null for none. All callers without any principal share one tenant
    */
   public static void setIfUnknown(HttpServletRequest request, Principal principal) {
     Membership known = membership(request);

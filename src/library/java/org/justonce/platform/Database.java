@@ -109,6 +109,7 @@ public class Database extends DatabaseSql {
    * As {@link #connect}, for reads that may be long. PostgreSQL cancels each later statement of the
    * transaction after 15 seconds, or at a lower limit of its administrator. Otherwise the statement
    * would run on when the driver has given up, after 20 seconds, and each retry would add another.
+   * It also plans each statement for its values, without JIT compilation.
    *
    * <p>Transaction: mandatory.
    */
@@ -170,8 +171,9 @@ public class Database extends DatabaseSql {
   }
 
   /**
-   * Runs statements one after the other, in one round trip where the database is remote. That they
-   * are few matters there: what is sent together is prepared together.
+   * Runs statements one after the other, in one round trip where the database is remote. The driver
+   * prepares and caches each distinct sequence as one statement, so callers should use few
+   * different sequences.
    *
    * <p>Transaction: mandatory. JPA does not hear of it: entities that it holds keep their values.
    *
@@ -192,8 +194,9 @@ public class Database extends DatabaseSql {
   /**
    * Runs a statement for the rows with these ids: once for all where the database is remote.
    *
-   * <p>Transaction: mandatory, and short: on PostgreSQL its later statements are planned anew. JPA
-   * does not hear of it: entities that it holds keep their values.
+   * <p>Transaction: mandatory. Keep it short: on PostgreSQL this turns off cached plans until its
+   * end, because a plan for a small table would scan a grown one. JPA does not hear of it: entities
+   * that it holds keep their values.
    *
    * @param change without parameters; {@code AND id = …} is added to its WHERE clause
    * @param ids PostgreSQL locks their rows in an order of its own: of two callers that want the

@@ -6,7 +6,11 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.justonce.platform.FieldError;
 
-/** The {@link FieldError#code} of what an own constraint refuses; its message is the detail. */
+/**
+ * Gives a custom Bean Validation constraint the {@link FieldError#code} of its violations. The
+ * order service reads it when it turns a violation into a field error, and requires it on each of
+ * its constraints, including the library's {@link StoredText}.
+ */
 @Target(ElementType.ANNOTATION_TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 public @interface FieldErrorCode {

@@ -24,7 +24,10 @@ import org.justonce.idempotency.replay.StoredResponse;
  * the insert itself: nothing that was read before it is trusted, and the loser reads what the
  * winner committed. Every change names the owner of the claim. Only the database's clock judges.
  *
- * <p>Public for the gateway. No part of what the library promises to other applications.
+ * <p>With {@link Tombstones}, a key whose retention is over is rejected for a while, and not
+ * absent.
+ *
+ * <p>It is internal. It is public because Justonce's HTTP gateway has a store on Redis too.
  */
 public interface IdempotencyStore {
 
@@ -52,8 +55,8 @@ public interface IdempotencyStore {
     record Running(boolean otherRequest) implements ClaimResult {}
 
     /**
-     * The key was answered, its record is over, and its tombstone is not. This transaction must be
-     * rolled back.
+     * The key's record has expired, but its {@linkplain Tombstones tombstone} has not. This
+     * transaction must be rolled back.
      */
     record Expired() implements ClaimResult {}
 

@@ -33,8 +33,9 @@ import org.justonce.sql.StoredInstant;
  * that names the claim's owner, so it needs no read before it, and changes nothing after a
  * takeover. Claims and renewals use JDBC, because they must not wait for locks.
  *
- * <p>{@link RecordRows} does the same by JDBC where there is no {@link RecordMapping}, and in the
- * two shortcuts of {@link #complete} and {@link #finderWithoutTransaction}.
+ * <p>That needs a host that lists the entity, as {@link RecordMapping} says. In other hosts {@link
+ * RecordRows} does the same by JDBC, and so do the two shortcuts of {@link #complete} and {@link
+ * #finderWithoutTransaction}.
  */
 @NodeSingleton
 public class JpaIdempotencyStore implements IdempotencyStore {
@@ -220,7 +221,8 @@ public class JpaIdempotencyStore implements IdempotencyStore {
 
   /**
    * Embeds the database's wall clock: {@code CURRENT_TIMESTAMP} stands still in a PostgreSQL
-   * transaction.
+   * transaction, which is wrong after a long operation. A read comes at the transaction's start,
+   * and can use it.
    */
   private static String inJpql(String time) {
     return "SQL('" + time.replace("'", "''") + "')";

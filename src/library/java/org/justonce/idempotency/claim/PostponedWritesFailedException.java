@@ -4,7 +4,8 @@ import jakarta.persistence.PersistenceException;
 
 /**
  * Thrown when the batch that writes both an operation's postponed changes and its stored response
- * fails. The driver does not say which statement failed.
+ * fails. It has its own type because the cause is probably the operation's, not the store's: {@code
+ * KeyedRequest} may then run a second attempt.
  */
 public final class PostponedWritesFailedException extends PersistenceException {
 

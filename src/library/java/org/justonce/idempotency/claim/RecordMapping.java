@@ -8,8 +8,8 @@ import org.justonce.container.NodeSingleton;
  * Otherwise it uses JDBC, with the same result, so a host need not change its {@code
  * persistence.xml}.
  *
- * <p>The default is safe for every host. A host that knows better, as the Justonce server does,
- * replaces this bean with an {@code @Alternative}.
+ * <p>The default suits every host. A host that lists the entity can have its records persisted
+ * through JPA by replacing this bean with an {@code @Alternative}.
  */
 @NodeSingleton
 public class RecordMapping {

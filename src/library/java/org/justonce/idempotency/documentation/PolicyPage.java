@@ -106,6 +106,7 @@ public class PolicyPage extends HttpServlet {
 
   private Map<String, String> answers() {
     Map<String, String> rows = new LinkedHashMap<>();
+    // The order service serves this page too, and never stores these statuses.
     rows.put(
         "Stored and replayed",
         "every answer with a status below 500, except "
@@ -116,6 +117,7 @@ public class PolicyPage extends HttpServlet {
             + "; a replay has the header "
             + StoredResponse.REPLAYED
             + ": true");
+    // See ShownOnce: its JSON field "shown" says whether the secret was shown before.
     rows.put(
         "Secrets",
         "a new secret is shown only in the first answer (shown: false); a replay has null instead"

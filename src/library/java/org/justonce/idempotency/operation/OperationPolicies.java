@@ -35,7 +35,7 @@ public class OperationPolicies {
   @ConfigProperty(name = "justonce.idempotency.retention", defaultValue = "PT24H")
   private Duration retention;
 
-  /** The tables of other applications may lack the column for them. */
+  /** Whether a record keeps its request's method and path. A host's table may lack that column. */
   @Inject
   @ConfigProperty(name = "justonce.idempotency.keep-requests", defaultValue = "false")
   private boolean keepsRequests;

@@ -18,8 +18,8 @@ import org.justonce.idempotency.key.Fingerprint;
  *
  * <p>It cannot invent a replay, since only committed records enter it; it is asked after
  * authentication and roles, under the caller's own tenant; and a response stays for {@value
- * #MAX_AGE_MS} milliseconds at most from the moment at which its record was known to count, so that
- * it cannot outlive a record, however that ends and on whichever node, by more.
+ * #MAX_AGE_MS} milliseconds at most from when its record was read or written. So if another node
+ * deletes the record, this one replays it for no longer than that.
  */
 @NodeSingleton
 public class RecentResponses {
@@ -70,7 +70,7 @@ public class RecentResponses {
     return bytes + key.tenant().length() + key.key().length();
   }
 
-  /** The response of a record that counted a moment ago. */
+  /** The response of a record that was valid a moment ago. */
   public Optional<Entry> find(RecordId key) {
     return Optional.ofNullable(responses.getIfPresent(key));
   }
@@ -78,8 +78,8 @@ public class RecentResponses {
   /**
    * Remembers the response of a committed record.
    *
-   * @param remaining how long the record counts, from an instant that is not after the next on
-   * @param age how long ago it was known to count
+   * @param remaining the record's remaining retention, when the database was asked
+   * @param age the time since the database was asked
    */
   public void remember(
       RecordId key,

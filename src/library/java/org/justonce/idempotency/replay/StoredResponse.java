@@ -14,8 +14,8 @@ import java.util.List;
 /**
  * A response as a record keeps it.
  *
- * @param status below 500, unless the body of such a response is lost, or the operation has put the
- *     status into the servlet response
+ * @param status below 500, with two exceptions: a 503 stands for a response that was too large to
+ *     be stored, and an operation may have put any status into the servlet response
  * @param headers in the order of the first response
  * @param body the bytes before any content coding; empty when the response had no body
  */
@@ -37,7 +37,10 @@ public record StoredResponse(int status, List<Header> headers, byte[] body) {
   /** One header field. */
   public record Header(String name, String value) {}
 
-  /** Whether it was recorded after all of the application's filters and interceptors. */
+  /**
+   * Whether it was recorded after all of the application's filters and interceptors. Their changes
+   * to a replay are then undone, or they would apply twice.
+   */
   public boolean isVerbatim() {
     return headers.contains(VERBATIM);
   }

@@ -30,7 +30,10 @@ public record FinishedResponse(
         stored.status(), stored.replay().getHeaders(), stored.body(), verbatim);
   }
 
-  /** The response of an operation's second attempt, which nobody has got yet. */
+  /**
+   * The response of an operation's {@code SecondAttempt}. It is new, so it is not marked as a
+   * replay.
+   */
   public static FinishedResponse first(StoredResponse stored) {
     FinishedResponse response = replaying(stored, true);
     response.headers.remove(StoredResponse.REPLAYED);
@@ -49,6 +52,7 @@ public record FinishedResponse(
       response.setEntity(body.length == 0 ? null : body);
       restoreHeaders(response.getHeaders(), storedHeaderNames);
     } else if (body.length > 0 && response.getHeaders().containsKey(StoredResponse.REPLAYED)) {
+      // Without that header, an exception mapper has replaced the replay, and its error stays.
       response.setEntity(body);
     }
   }

@@ -14,9 +14,9 @@ import org.justonce.platform.Problem;
  * The response of a keyed request on its way through the response filters. It decides whether the
  * request's transaction may commit, and whether the key is used up then.
  *
- * <p>By default, only a response that is {@linkplain StoredStatus stored} commits. For a host's
- * operation, the library follows the beans, and calls {@link #keepWork} if their work would commit
- * without a key.
+ * <p>By default, only a response that is {@linkplain StoredStatus stored} commits. That suffices
+ * for a {@code @DelegatingResource}. Any other operation has interceptors, which call {@link
+ * #keepWork} if the container would have committed its work without a key.
  */
 public final class PendingResponse {
 
@@ -68,9 +68,9 @@ public final class PendingResponse {
   }
 
   /**
-   * An operation may store the key with its effect, as a refund does, and so reject a different
-   * request under that key after the record has expired. That rejection must not be stored, because
-   * a late retry of the real request would then get a conflict, and take a new key.
+   * A {@code @DelegatingResource} may store the key in its own tables too, and so reject a
+   * different request under that key after the record has expired. That rejection must not be
+   * stored, because a late retry of the real request would then get a conflict, and take a new key.
    */
   private boolean isKeyOfAnotherRequest() {
     return ofOperation != null

@@ -50,8 +50,10 @@ public class TransactionFailures {
   }
 
   /**
-   * Whether another request has changed the rows that the operation read without a lock. Postponed
-   * writes violate a CHECK constraint in that case.
+   * Whether another request has changed the rows that the operation read without a lock. An
+   * operation that offers a {@code SecondAttempt} writes its updates so that they violate a CHECK
+   * constraint in that case, for example by a negative stock. Any other violation just fails again
+   * in that attempt.
    */
   boolean isLostRace(PostponedWritesFailedException failure) {
     return database.violatesCheck(failure);

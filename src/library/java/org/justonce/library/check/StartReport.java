@@ -55,6 +55,8 @@ record StartReport(
           .append(String.join(", ", usersOfMessages))
           .append(".\n");
     }
+    // The check depends on PeriodicWork, whose name hosts may use, so it then runs after that bean
+    // too.
     if (defects.stream()
         .flatMap(defect -> defect.remedy().stream())
         .anyMatch(sql -> sql.startsWith("CREATE TABLE"))) {

@@ -52,7 +52,7 @@ final class BeanCallTracker {
     try {
       return call.proceed();
     } catch (Exception e) {
-      // An unchecked exception qualifies: if it requires a rollback, the container marks that.
+      // An unchecked exception is either declared, or the container marks the rollback anyway.
       metNoRollbackException |=
           e instanceof RuntimeException
               || TransactionBoundaries.isInDontRollbackOn(call, e)
@@ -113,8 +113,10 @@ final class BeanCallTracker {
   /**
    * Decides whether the operation's work may commit, before its response is stored.
    *
-   * @param needsDeclaration whether the response was mapped from an exception that rolls back
-   *     unless a bean declares otherwise. If not, the container has decided
+   * @param needsDeclaration whether the operation has thrown, and requires a key. Even a checked
+   *     exception then rolls back, unless some bean has thrown one that is declared not to: that
+   *     bean wants its work saved, such as a count of wrong PINs. If false, the work commits unless
+   *     the container has marked it for rollback, as without a key
    */
   void end(HttpServletRequest request, int status, boolean needsDeclaration) {
     if (!isActive()) {

@@ -51,7 +51,9 @@ public class OperationFilter implements ContainerRequestFilter, ContainerRespons
     if (context.getProperty(HAS_BEGUN) == null) {
       return;
     }
-    // Only the servlet filter holds such a response back. A retry must not get a 204 for an error.
+    // A void method has called sendError, and the servlet filter, which an EAR may lack, has not
+    // held
+    // that back. JAX-RS still reports 204, which must not be stored for a retry.
     if (servletResponse.getStatus() >= 400
         && servletResponse.isCommitted()
         && !WebModuleSetup.hasServletFilter(request.getServletContext())) {

@@ -127,6 +127,7 @@ class RoutedOperation {
 
   /** Records the exception of an idempotent method, and returns the exception to throw instead. */
   Exception translateFailure(Method calledMethod, Exception thrown) {
+    // By name, since JAX-RS may have routed to the method of an EJB's interface.
     hasThrown |= calledMethod.getName().equals(method.getName());
     // The EJB container needs the original exception to decide whether to commit.
     if (SessionBeans.isAnnotated(calledMethod.getDeclaringClass())
@@ -151,7 +152,7 @@ class RoutedOperation {
     // A resource that the application creates with "new" has no interceptors, and no transaction.
     boolean hasTransaction = endedTracker.wasOperationCalled() || mayBeSessionBean();
     // Without a key, the container commits after a checked exception, and an optional key must not
-    // change that. A required key has no such request to match, so that exception rolls back.
+    // change that. If the key is required, no request comes without one, so it rolls back.
     boolean containerDecides = hasTransaction && !requiresKey();
     try {
       endedTracker.end(

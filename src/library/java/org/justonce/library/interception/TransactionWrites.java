@@ -7,7 +7,8 @@ import org.justonce.library.check.InnoDbCheck;
 import org.justonce.platform.Database;
 
 /**
- * Detects whether an operation has written in the transaction of its key. It asks the database, so
+ * Detects whether an operation has written in the transaction of its key. If it has, even a
+ * rejection such as 403 is stored, because a retry would repeat the write. It asks the database, so
  * it sees JPA, SQL and plain JDBC alike, but no entity that is yet to be flushed. The key's own
  * record does not count. In doubt, the operation has written.
  *
@@ -50,8 +51,8 @@ final class TransactionWrites {
   /**
    * Call this after the key is claimed, and before the operation runs.
    *
-   * @param leased whether the key is leased. The transaction must then take no connection before
-   *     the operation does
+   * @param leased whether the key is leased. Such an operation may wait long for another system, so
+   *     this class must not take a pooled connection for it
    */
   TransactionWrites(Database database, boolean leased) {
     this.database = database;

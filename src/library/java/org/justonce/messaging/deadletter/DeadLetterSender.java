@@ -76,6 +76,8 @@ class DeadLetterSender {
           IdempotentReceiver.MESSAGE_ID,
           jmsMessageId != null ? jmsMessageId : "redriven-" + Identifiers.next());
     }
+    // The new send gets a new JMSMessageID, but the sender may select its reply by the first one.
+    // An empty string says that it had none.
     if (message.getJMSReplyTo() != null) {
       properties.put(
           MessageOrigin.ORIGINAL_ID_PROPERTY,

@@ -7,8 +7,8 @@ import jakarta.enterprise.context.Dependent;
  * then have rolled back unnoticed, so {@link InboxStore#requireEntry} reads the entry again after
  * each effect, which costs a round trip.
  *
- * <p>The default is safe for every host. A host that knows better, as the Justonce server does,
- * replaces this bean with an {@code @Alternative}.
+ * <p>The default suits every host. A host whose effects never do that can save the round trip by
+ * replacing this bean with an {@code @Alternative}.
  */
 @Dependent
 public class EffectErrors {

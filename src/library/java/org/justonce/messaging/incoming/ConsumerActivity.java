@@ -5,7 +5,10 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Counts the deliveries of each queue consumer on this node, whatever their outcome. */
+/**
+ * Counts the deliveries of each queue consumer on this node, whatever their outcome. The order
+ * service compares these counts with the broker's, to detect a stalled queue.
+ */
 @ApplicationScoped
 public class ConsumerActivity {
 

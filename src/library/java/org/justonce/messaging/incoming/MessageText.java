@@ -19,7 +19,10 @@ public final class MessageText {
   /** The body size limit: 2^20 characters of up to four bytes each. */
   private static final long MAX_BYTES = 4L << 20;
 
-  /** The resource adapter sets this property on a message whose body it has dropped. */
+  /**
+   * Justonce's own resource adapter for Artemis sets this on a message whose oversized body it
+   * drops.
+   */
   private static final String EXCEEDED_PROPERTY = "justonceExceedsBytes";
 
   private static final String NOT_TEXT_ERROR = "The message is not a text message.";
@@ -134,6 +137,7 @@ public final class MessageText {
       // UTF-8 keeps its byte order mark, because existing inbox hashes include the mark.
       boolean dropsMark =
           text.startsWith(BYTE_ORDER_MARK) && !charset.equals(StandardCharsets.UTF_8);
+      // A NUL shows that the bytes are binary, or UTF-16 without a byte order mark.
       return Optional.of(dropsMark ? text.substring(1) : text).filter(read -> read.indexOf(0) < 0);
     } catch (CharacterCodingException e) {
       return Optional.empty();

@@ -93,8 +93,8 @@ public record ReceivedMessage(
   /**
    * Two kinds of message keep their id while their body changes. A sender that has restored its
    * database appends a lost event again, under the same derived id but with a new timestamp. And
-   * the Justonce server repeats a reply without the order's metadata, if an operator has erased
-   * that.
+   * Justonce's order service repeats a reply without the order's metadata, if an operator has
+   * erased that.
    */
   private static boolean mayRepeatWithAnotherBody(Message message) throws JMSException {
     return message.propertyExists(MessageOrigin.REPEATED_PROPERTY)

@@ -79,6 +79,7 @@ final class SendingSession {
       try {
         session.rollback();
       } catch (JMSException e) {
+        // This first rollback only consumes the rejection. The caller rolls back again.
         LOG.trace(
             "Artemis' client has taken the last rejection for the response to its next call", e);
       }
@@ -93,9 +94,10 @@ final class SendingSession {
   }
 
   /**
-   * Waits until the broker and its replicating backup have stored all earlier messages. It sends a
-   * dummy message and rolls it back: Artemis writes each broker's journal in order, and confirms a
-   * rollback only once it is written.
+   * Waits until the broker and its replicating backup have stored all earlier messages. That is
+   * needed when the broker has rejected a message as a duplicate, because the original may not be
+   * replicated yet. It sends a dummy message and rolls it back: Artemis writes each broker's
+   * journal in order, and confirms a rollback only once it is written.
    */
   void awaitJournal(String name, boolean isTopic) throws JMSException {
     destination(name, isTopic);
@@ -126,7 +128,9 @@ final class SendingSession {
     for (Map.Entry<String, ?> property : outgoing.properties().entrySet()) {
       message.setObjectProperty(property.getKey(), property.getValue());
     }
-    // Without a transaction, Artemis could drop a duplicate and then lose the unwritten original.
+    // Outside a transaction, Artemis drops a duplicate silently, perhaps before the original is on
+    // disk, and a crash then loses both. In one, the commit fails, and the sender awaits the
+    // journal.
     if (isTransacted || !isArtemis) {
       message.setStringProperty(duplicateIdProperty, outgoing.duplicateId());
     }

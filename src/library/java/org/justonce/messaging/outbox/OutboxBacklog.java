@@ -12,9 +12,10 @@ import org.justonce.platform.Database;
  * in order. Its head is an unsent event whose predecessor is sent or does not exist. A stream is
  * left out while its head is claimed by a relay or parked (suspended) by an operator.
  *
- * <p>Derby locks the rows that it reads, and writers lock a stream from its head on. A query that
- * locked an event while reading its predecessor would deadlock with them. So heads are searched
- * without locks, and then confirmed by a query that reads one committed row at a time.
+ * <p>On PostgreSQL, one join reads the heads with their events. The other databases would sort the
+ * whole backlog for that, so there the heads are searched first, without locks, and each stream is
+ * then read by itself. That also avoids a deadlock on Derby, which locks the rows that it reads,
+ * while writers lock a stream from its head on.
  *
  * <p>Transaction: the caller's.
  */
@@ -22,7 +23,8 @@ final class OutboxBacklog {
 
   /**
    * The CASE keeps the database from using the index on {@code sent_at} for the predecessor. That
-   * plan is slow when a large backlog is newer than the statistics.
+   * plan is slow when a large backlog is newer than the statistics. The ORDER BY repeats the
+   * columns of that index, so that the heads need no sort.
    */
   private static final String HEADS =
       """
@@ -93,7 +95,10 @@ final class OutboxBacklog {
     return rows;
   }
 
-  /** Returns the lowest id below {@code before} of a head that another application must send. */
+  /**
+   * Returns the lowest id below {@code before} of a head that another application must send. If it
+   * is old, that application is gone, and the relay warns of it.
+   */
   Optional<String> firstHeadOfOthers(String before) {
     return heads("head.id < ? AND NOT " + isOwnHead(), before, 1).stream()
         .map(Head::id)

@@ -90,8 +90,8 @@ public class OutboxClaims {
    *
    * <p>Of relays that want one stream, the one that is first has it; the others leave it out. An
    * operator who parks an event at the same time holds the stream's head, and the stream is left to
-   * the next look. So one whose node was paused, or has vanished, in the middle of either holds up
-   * no other stream.
+   * the next look. A claim skips locked rows, so a node that hangs while it claims or parks holds
+   * up no other stream.
    *
    * <p>Transaction: a new one.
    *
@@ -114,7 +114,7 @@ public class OutboxClaims {
         }
       }
     }
-    // only now: before the claim, an event could be parked behind the question
+    // Parked events are read only after the claim. Before it, an operator could still park one.
     List<List<WaitingEvent>> toSend =
         new ParkedEventFilter(entityManager, database).upToParked(own);
     return new Claimed(toSend, rows.size(), streams.isEmpty() ? START : lastHead(streams));

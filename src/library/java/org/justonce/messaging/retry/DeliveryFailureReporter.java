@@ -27,20 +27,24 @@ public record DeliveryFailureReporter(MessageFailures failures, Outcomes outcome
     Exception failure = exception.failure();
     CallContext.current().message(identity.name());
     store(consumer, identity, deliveryCount, failure);
+    // The inbox has counted a reused id under its own outcome.
     if (!(failure instanceof MessageIdReusedException)) {
       outcomes.count(MessageOutcome.FAILED);
     }
-    // Log only this library's error texts: an application's may quote the message body.
-    LOG.warn(
-        exception.getMessage()
-            + IdempotentReceiver.faultOf(message)
-                .filter(fault -> failure instanceof UnusableMessageException)
-                .flatMap(
-                    fault -> Optional.of(reason(failure)).filter(text -> text.startsWith(fault)))
-                .or(() -> Optional.of(reason(failure)).filter(CommitGuard.ROLLBACK_MESSAGE::equals))
-                .map(": "::concat)
-                .orElse(""));
+    LOG.warn(exception.getMessage() + (isOwnText(message, failure) ? ": " + reason(failure) : ""));
     LOG.trace(exception.getMessage(), failure);
+  }
+
+  /**
+   * Whether the library has written the failure's text. Only then is it logged, since an effect's
+   * exception may quote the message's body. The library's text for an unusable message is its
+   * fault, perhaps followed by a hint.
+   */
+  private static boolean isOwnText(Message message, Exception failure) {
+    String reason = reason(failure);
+    return reason.equals(CommitGuard.ROLLBACK_MESSAGE)
+        || (failure instanceof UnusableMessageException
+            && IdempotentReceiver.faultOf(message).filter(reason::startsWith).isPresent());
   }
 
   private void store(
