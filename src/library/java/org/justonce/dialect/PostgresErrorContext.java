@@ -25,7 +25,8 @@ final class PostgresErrorContext {
 
   /**
    * Whether an INSERT that has timed out was waiting for a row, and not for a lock on its table or
-   * for a table that is slow to grow. True also where the driver does not tell.
+   * for a table that is slow to grow. Only a wait for a row means that another request holds the
+   * key. True also where the driver does not tell.
    */
   static boolean mayNameARow(SQLException timeout) {
     return context(timeout).map(PLACE_OF_A_ROW.asPredicate()::test).orElse(true);

@@ -52,7 +52,7 @@ public final class FormRequest extends HttpServletRequestWrapper {
   private final boolean form;
   private final int maxBytes;
 
-  /** The body as it was sent; null until it is read. */
+  /** What readers get: the body as it was sent, or as it was passed in; null until it is read. */
   private byte[] received;
 
   private IOException failure;

@@ -89,7 +89,7 @@ public class ResponseRecorder implements ContainerResponseFilter, WriterIntercep
             .ifPresent(replacement -> request.setAttribute(FINISHED, replacement));
       }
     } else if (request.getAttribute(FINISHED) == null) {
-      // No key is held, so nothing is stored.
+      // No key is held, and no failed commit has replaced the response, so nothing is stored.
       servletOutput.ifPresent(output -> output.sendWith(response));
     }
     if (request.getAttribute(FINISHED) instanceof FinishedResponse finished) {
@@ -128,6 +128,7 @@ public class ResponseRecorder implements ContainerResponseFilter, WriterIntercep
       context.getOutputStream().write(written);
       return;
     }
+    // The dropped body was compressed inside this interceptor, and its replacement will not be.
     if (GzipCoding.isCompressed(written)) {
       context.getHeaders().remove(HttpHeaders.CONTENT_ENCODING);
     }
@@ -208,17 +209,19 @@ public class ResponseRecorder implements ContainerResponseFilter, WriterIntercep
       headers.add(new StoredResponse.Header(HttpHeaders.CONTENT_TYPE, mediaType.toString()));
     }
     Optional<ShownOnce> secrets = body.length == 0 ? Optional.empty() : response.secrets();
-    Optional<byte[]> verbatim =
+    // Empty if a filter has encoded the secrets. Then the entity is stored, without the filter's
+    // work.
+    Optional<byte[]> redacted =
         secrets.isEmpty() ? Optional.of(body) : secrets.get().redactIn(body);
-    if (response.hasNegotiatedGzip() || verbatim.isEmpty()) {
+    if (response.hasNegotiatedGzip() || redacted.isEmpty()) {
       headers.removeIf(header -> header.name().equalsIgnoreCase(HttpHeaders.CONTENT_ENCODING));
     }
-    if (rewriting.isPossible() && verbatim.isPresent()) {
+    if (rewriting.isPossible() && redacted.isPresent()) {
       headers.add(StoredResponse.VERBATIM);
     }
     return new StoredResponse(
         response.filtered().getStatus(),
         headers,
-        verbatim.orElseGet(() -> secrets.orElseThrow().recorded()));
+        redacted.orElseGet(() -> secrets.orElseThrow().recorded()));
   }
 }

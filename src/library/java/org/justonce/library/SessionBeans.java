@@ -13,7 +13,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Recognises the application's session beans (EJBs), and their proxies. */
+/**
+ * Recognises the application's session beans (EJBs), and their proxies. Unlike a CDI bean, such a
+ * bean has a transaction without an annotation, and its container wraps its exceptions.
+ */
 public final class SessionBeans {
 
   private static final Pattern BEAN_CLASS =
@@ -54,7 +57,10 @@ public final class SessionBeans {
     return withSuperclasses(type).anyMatch(this::isSessionBean);
   }
 
-  /** Whether EJB interceptors run inside the call's transaction, but outside CDI's interceptors. */
+  /**
+   * Whether EJB interceptors run inside the call's transaction, but outside CDI's interceptors.
+   * They may still change entities after the library's flush, so these must stay managed.
+   */
   public boolean hasEjbInterceptors(InvocationContext call) {
     Class<?> target = call.getTarget().getClass();
     return withSuperclasses(target).anyMatch(withClassInterceptors::contains)
@@ -65,6 +71,7 @@ public final class SessionBeans {
     return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass);
   }
 
+  /** A descriptor names the class of a message-driven bean by {@code <ejb-class>} too. */
   private static boolean isMessageListener(Class<?> interfaceType) {
     return interfaceType.getName().endsWith("MessageListener");
   }

@@ -1,6 +1,6 @@
 package org.justonce.messaging;
 
-/** What has become of the wish to send a dead letter again. */
+/** The result of a request to send a dead letter again. */
 public enum Redrive {
   /** It was sent to the queue or topic where it died. */
   REDRIVEN,
@@ -11,14 +11,14 @@ public enum Redrive {
    */
   NOT_DEAD,
 
-  /** Nothing is known of it. Nothing was sent. */
+  /** It is no dead letter, and neither the inbox nor a failure record has it. Nothing was sent. */
   UNKNOWN;
 
   /**
-   * What has become of the wish to send all of them again.
+   * The result of a request to send all dead letters again, which stops at a limit.
    *
    * @param redriven how many were sent
-   * @param more whether there were others behind them
+   * @param more whether others are left, for another request
    */
   public record OfMany(int redriven, boolean more) {}
 }

@@ -43,6 +43,10 @@ final class ParkedEventFilter {
         .toList();
   }
 
+  /**
+   * The CASE keeps the database off the index on {@code sent_at}, as in {@link OutboxBacklog}. The
+   * query need not wait for locks, because nobody can park an event of a claimed stream.
+   */
   private Map<String, Integer> firstParkedSequenceByStream(List<List<WaitingEvent>> streams) {
     Query query =
         entityManager.createNativeQuery(
