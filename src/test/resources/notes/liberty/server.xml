@@ -13,6 +13,7 @@
   </featureManager>
 
   <httpEndpoint id="defaultHttpEndpoint" host="127.0.0.1" httpPort="${justonce.http.port}" httpsPort="-1" useNettyTransport="false"/>
+  <httpOptions id="defaultHttpOptions" AutoDecompression="false"/>
   <webApplication location="notes.war"/>
 
   <jdbcDriver id="postgresql">
@@ -20,15 +21,20 @@
       <fileset dir="${server.config.dir}/lib/jdbc" includes="postgres*.jar"/>
     </library>
   </jdbcDriver>
-  <dataSource jndiName="jdbc/notes" type="javax.sql.ConnectionPoolDataSource" jdbcDriverRef="postgresql">
+  <dataSource jndiName="jdbc/notes" type="javax.sql.ConnectionPoolDataSource" jdbcDriverRef="postgresql"
+              isolationLevel="TRANSACTION_READ_COMMITTED">
     <properties.postgresql serverName="127.0.0.1" portNumber="${justonce.db.port}" databaseName="notes_liberty"
                            user="${justonce.db.user}" password="${justonce.db.password}"/>
   </dataSource>
-  <dataSource jndiName="jdbc/mail" type="javax.sql.ConnectionPoolDataSource" jdbcDriverRef="postgresql">
+
+  <!-- for other applications of the tests -->
+  <dataSource jndiName="jdbc/mail" type="javax.sql.ConnectionPoolDataSource" jdbcDriverRef="postgresql"
+              isolationLevel="TRANSACTION_READ_COMMITTED">
     <properties.postgresql serverName="127.0.0.1" portNumber="${justonce.db.port}" databaseName="mail_liberty"
                            user="${justonce.db.user}" password="${justonce.db.password}"/>
   </dataSource>
-  <dataSource jndiName="jdbc/empty" type="javax.sql.ConnectionPoolDataSource" jdbcDriverRef="postgresql">
+  <dataSource jndiName="jdbc/empty" type="javax.sql.ConnectionPoolDataSource" jdbcDriverRef="postgresql"
+              isolationLevel="TRANSACTION_READ_COMMITTED">
     <properties.postgresql serverName="127.0.0.1" portNumber="${justonce.db.port}" databaseName="empty_liberty"
                            user="${justonce.db.user}" password="${justonce.db.password}"/>
   </dataSource>

@@ -142,22 +142,14 @@ public class FailFastSwitch {
     settings.change(mode, reason, changedBy);
   }
 
-  /**
-   * Ends a series of failures of the database.
-   *
-   * @hidden
-   */
+  /** Internal: ends a series of failures of the database. */
   public void storeWorked() {
     if (failuresInARow.get() != 0) {
       failuresInARow.set(0);
     }
   }
 
-  /**
-   * Counts a request for which the database was unavailable.
-   *
-   * @hidden
-   */
+  /** Internal: counts a request for which the database was unavailable. */
   public void storeFailed() {
     if (failuresInARow.incrementAndGet() >= failuresToTrip && !tripped) {
       tripped = true;

@@ -52,8 +52,7 @@ public class OperationFilter implements ContainerRequestFilter, ContainerRespons
       return;
     }
     // A void method has called sendError, and the servlet filter, which an EAR may lack, has not
-    // held
-    // that back. JAX-RS still reports 204, which must not be stored for a retry.
+    // held that back. JAX-RS still reports 204, which must not be stored for a retry.
     if (servletResponse.getStatus() >= 400
         && servletResponse.isCommitted()
         && !WebModuleSetup.hasServletFilter(request.getServletContext())) {

@@ -5,9 +5,9 @@ import jakarta.enterprise.context.Dependent;
 /**
  * Says what the application's listeners may receive.
  *
- * <p>The default suits every host. A host that receives neither can have the body of every
- * duplicate compared, which detects more reused ids, by replacing this bean with an
- * {@code @Alternative}.
+ * <p>The default suits every host. A host that receives no events and no replies can replace this
+ * bean with an {@code @Alternative}. The body of every duplicate is then compared, which detects
+ * more reused ids.
  */
 @Dependent
 public class ExpectedMessages {

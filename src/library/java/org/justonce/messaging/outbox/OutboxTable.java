@@ -5,8 +5,8 @@ import jakarta.enterprise.context.Dependent;
 /**
  * Says whether this application has the table {@code outbox} to itself.
  *
- * <p>The default suits every host. A host that has it to itself can save that work by replacing
- * this bean with an {@code @Alternative}.
+ * <p>The default suits every host. A host with its own table can save the work of sharing by
+ * replacing this bean with an {@code @Alternative}.
  */
 @Dependent
 public class OutboxTable {
