@@ -4,8 +4,8 @@ import jakarta.persistence.PersistenceException;
 
 /**
  * Thrown when the batch that writes both an operation's postponed changes and its stored response
- * fails. It has its own type because the cause is probably the operation's, not the store's: {@code
- * KeyedRequest} may then run a second attempt.
+ * fails. The driver does not say which statement failed, but it was probably the operation's:
+ * {@code KeyedRequest} may then run a second attempt.
  */
 public final class PostponedWritesFailedException extends PersistenceException {
 
