@@ -8,6 +8,7 @@
   <variable name="justonce.db.ssl-mode" defaultValue="prefer"/>
   <variable name="justonce.db.ssl-root-cert" defaultValue="${user.home}/.postgresql/root.crt"/>
   <variable name="justonce.db.lock.timeout" defaultValue="5s"/>
+  <variable name="justonce.db.socket.seconds" defaultValue="20"/>
   <variable name="justonce.db.abandon.timeout" defaultValue="60s"/>
 
   <!-- liberty:run builds no jar of the socket factory, and names the folder of its classes -->
@@ -30,7 +31,7 @@
                 user="${justonce.db.user}" password="${justonce.db.password}" applicationName="justonce" targetServerType="primary"
                 sslMode="${justonce.db.ssl-mode}" sslRootCert="${justonce.db.ssl-root-cert}"
                 socketFactory="org.justonce.driver.HostTimeoutSocketFactory" connectTimeout="2"
-                socketTimeout="20" tcpKeepAlive="true" loginTimeout="10" hostRecheckSeconds="60" logServerErrorDetail="false"/>
+                socketTimeout="${justonce.db.socket.seconds}" tcpKeepAlive="true" loginTimeout="10" hostRecheckSeconds="60" logServerErrorDetail="false"/>
     <!-- set by each session, since a pooler takes no options of a login. PostgreSQL reads durations of this server as intervals, and a number
          without a unit as milliseconds -->
     <onConnect>SELECT set_config(name, CASE WHEN value ~ '[A-Za-z]' THEN (extract(epoch FROM value::interval) * 1000)::bigint::text ELSE value END, false)

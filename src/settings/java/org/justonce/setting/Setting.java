@@ -109,6 +109,7 @@ public enum Setting {
   DB_SSL_ROOT_CERT("justonce.db.ssl-root-cert", null, TEXT),
   DB_POOL_SIZE("justonce.db.pool.size", "48", atLeast(2)),
   DB_LOCK_TIMEOUT("justonce.db.lock.timeout", "5s", LIBERTY_DURATION),
+  DB_SOCKET_SECONDS("justonce.db.socket.seconds", "20", atLeast(1)),
   TRANSACTION_TIMEOUT("justonce.transaction.timeout", "30s", LIBERTY_DURATION),
   DB_ABANDON_TIMEOUT("justonce.db.abandon.timeout", "60s", LIBERTY_DURATION),
   DB_START_WAIT("justonce.db.start.wait", "PT1M", duration("PT0S")),

@@ -319,6 +319,16 @@ class ServerConfigurationTest {
         .isEqualTo("${justonce.transaction.timeout}");
   }
 
+  /** Otherwise a wait for a lock would count as an outage of the database. */
+  @Test
+  void theDriverWaitsLongerForAResponseThanTheDatabaseForALock() {
+    XmlFile postgres = XmlFile.ofServer("db-postgres.xml");
+    assertThat(postgres.only("properties").getAttribute("socketTimeout"))
+        .isEqualTo("${justonce.db.socket.seconds}");
+    assertThat(Integer.parseInt(postgres.defaultOf("justonce.db.socket.seconds").orElseThrow()))
+        .isGreaterThan(seconds(postgres, "justonce.db.lock.timeout"));
+  }
+
   /** A pooler between the server and PostgreSQL refuses them, or drops them. */
   @Test
   void aLoginToPostgresAsksForNoOptions() {

@@ -65,7 +65,7 @@ class SpecialConfigurationIT {
     ServerSetup setup =
         ServerSetup.postgres("other-conditions", bed.testArchive(), database)
             .withProviders(bed.providerUrl())
-            .with("justonce.db.lock.timeout", "20s")
+            .waitingForLocks(Duration.ofSeconds(20))
             .with("justonce.db.abandon.timeout", "2m")
             .with("justonce.idempotency.cache-bytes", "0")
             .with("justonce.payment.webhook-tolerance", "PT1H")

@@ -71,7 +71,7 @@ class OverloadIT {
             .with("justonce.idempotency.max-queued", "2")
             .with("justonce.idempotency.admission-wait", "PT1M")
             .with("justonce.idempotency.rate-limit", "globex=1")
-            .with("justonce.db.lock.timeout", "60s");
+            .waitingForLocks(Duration.ofMinutes(1));
     try (AppServer server = bed.start(setup);
         Connection lockHolder = database.dataSource().getConnection();
         Statement statement = lockHolder.createStatement()) {
@@ -162,7 +162,7 @@ class OverloadIT {
         ServerSetup.postgres("empty-pool", TestArchive.product(), database)
             .with("justonce.idempotency.max-concurrent", "90")
             .with("justonce.idempotency.fail-fast-failures", "1")
-            .with("justonce.db.lock.timeout", "60s");
+            .waitingForLocks(Duration.ofMinutes(1));
     try (AppServer server = bed.start(setup);
         Connection lockHolder = database.dataSource().getConnection();
         Statement statement = lockHolder.createStatement()) {

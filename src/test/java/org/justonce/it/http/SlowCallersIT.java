@@ -88,7 +88,7 @@ class SlowCallersIT {
             .with("justonce.oidc.groups", "staff=ops")
             .with("justonce.http.version", "http/1.1")
             .with("justonce.http.transfer-timeout", "PT1H")
-            .with("justonce.db.lock.timeout", "20s")
+            .waitingForLocks(Duration.ofSeconds(20))
             .with("justonce.idempotency.admission-wait", "PT1M")
             .with("justonce.gateway.routes.shop.url", service.url("/api/"))
             .with("justonce.gateway.routes.shop.delivery", "at-least-once")

@@ -55,7 +55,7 @@ class ImportSharingIT {
     PostgresDatabase database = bed.postgres().create("import_sharing");
     ServerSetup setup =
         ServerSetup.postgres("import-sharing", TestArchive.product(), database)
-            .with("justonce.db.lock.timeout", "10m");
+            .waitingForLocks(Duration.ofMinutes(10));
     try (AppServer server = bed.start(setup);
         Connection lockHolder = database.dataSource().getConnection();
         Statement lock = lockHolder.createStatement()) {

@@ -2,6 +2,7 @@ package org.justonce.it.rig;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -154,6 +155,12 @@ public record ServerSetup(
     return with(prefix + "url", "http://127.0.0.1:" + port)
         .with(prefix + "lookups", "true")
         .with(prefix + "webhook-secrets", "whsec_anVzdG9uY2UtZGV2ZWxvcG1lbnQtc2VjcmV0LTE=");
+  }
+
+  /** The same for a test that holds a lock for long. The driver then waits longer, too. */
+  public ServerSetup waitingForLocks(Duration timeout) {
+    return with("justonce.db.lock.timeout", timeout.toSeconds() + "s")
+        .with("justonce.db.socket.seconds", String.valueOf(timeout.toSeconds() + 15));
   }
 
   /** The same with another value of a setting. */
