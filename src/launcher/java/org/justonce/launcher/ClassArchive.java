@@ -162,14 +162,15 @@ final class ClassArchive {
   }
 
   /**
-   * Leaves out the WAR's own classes, which the JVM cannot find in it, and the last line, which the
-   * server may still be writing. Paths become relative, because the JVM ends one at a space.
+   * Leaves out the WAR's own classes, which the JVM cannot find in it; the library's, whose
+   * entities JPA has changed while loading them; and the last line, which the server may still be
+   * writing. Paths become relative, because the JVM ends one at a space.
    */
   private List<String> archivableClasses() throws IOException {
     String list = new String(Files.readAllBytes(classList), StandardCharsets.UTF_8);
     return list.substring(0, list.lastIndexOf('\n') + 1)
         .lines()
-        .filter(line -> !line.endsWith(".war"))
+        .filter(line -> !line.endsWith(".war") && !line.contains("/WEB-INF/lib/justonce-layers"))
         .map(line -> line.replaceFirst(" source: .*/wlp/", " source: ../"))
         .toList();
   }

@@ -72,6 +72,7 @@ class ClassArchiveTest {
         java/lang/Object id: 0
         shop/Form id: 1 super: 0 source: /apps/justonce.war
         shop/Page id: 2 super: 1 source: /apps/justonce.war
+        shop/Entity id: 3 super: 0 interfaces: 1 source: /apps/WEB-INF/lib/justonce-layers-2.0.0.jar
         java/lang/String id:""");
 
     String option = optionOfNextStart();
