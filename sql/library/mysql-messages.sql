@@ -33,6 +33,10 @@ CREATE TABLE outbox (
   claimed_until DATETIME(6),
   trace_context VARCHAR(568),
   parked_at     DATETIME(6),
+  destination   VARCHAR(512),
+  attempts      INTEGER,
+  last_error    VARCHAR(1024),
+  dropped       VARCHAR(16),
   CONSTRAINT outbox_stream_sequence UNIQUE (stream, sequence)
 ) ENGINE InnoDB COLLATE utf8mb4_0900_bin;
 CREATE INDEX outbox_sent ON outbox (sent_at, id);

@@ -33,6 +33,10 @@ CREATE TABLE outbox (
   claimed_until TIMESTAMP WITH TIME ZONE,
   trace_context VARCHAR(568),
   parked_at     TIMESTAMP WITH TIME ZONE,
+  destination   VARCHAR(512),
+  attempts      INTEGER,
+  last_error    VARCHAR(1024),
+  dropped       VARCHAR(16),
   CONSTRAINT outbox_stream_sequence UNIQUE (stream, sequence)
 );
 CREATE INDEX outbox_sent ON outbox (sent_at, id);

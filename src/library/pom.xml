@@ -65,6 +65,8 @@
             <include>org/justonce/idempotency/FailFastSetting.java</include>
             <include>org/justonce/idempotency/FailFastSwitch.java</include>
             <include>org/justonce/idempotency/Idempotent.java</include>
+            <include>org/justonce/idempotency/KeyInUseException.java</include>
+            <include>org/justonce/idempotency/Once.java</include>
             <include>org/justonce/idempotency/ShownOnce.java</include>
             <include>org/justonce/library/LibraryFeature.java</include>
             <include>org/justonce/library/WebModuleSetup.java</include>
@@ -85,9 +87,11 @@
             <include>org/justonce/messaging/MessageQueries.java</include>
             <include>org/justonce/messaging/Outbox.java</include>
             <include>org/justonce/messaging/OutboxEvents.java</include>
+            <include>org/justonce/messaging/OutboxMessage.java</include>
             <include>org/justonce/messaging/Redrive.java</include>
             <include>org/justonce/messaging/StoredEvent.java</include>
             <include>org/justonce/messaging/TakenMessage.java</include>
+            <include>org/justonce/operations/JustonceOperations.java</include>
             <include>org/justonce/platform/CallerTenant.java</include>
             <include>org/justonce/platform/FailureAnswer.java</include>
             <include>org/justonce/platform/FieldError.java</include>
@@ -97,6 +101,11 @@
             <include>org/justonce/platform/ProblemException.java</include>
             <include>org/justonce/platform/ProblemType.java</include>
             <include>org/justonce/platform/RequestContextFilter.java</include>
+            <include>org/justonce/testing/InMemoryInbox.java</include>
+            <include>org/justonce/testing/InMemoryOnce.java</include>
+            <include>org/justonce/testing/InMemoryReceiver.java</include>
+            <include>org/justonce/testing/RecordingOutbox.java</include>
+            <include>org/justonce/testing/TestMessages.java</include>
           </sourceFileIncludes>
         </configuration>
       </plugin>
@@ -110,6 +119,7 @@
       <dependencies>
         <dependency><groupId>org.eclipse.persistence</groupId><artifactId>eclipselink</artifactId><scope>test</scope></dependency>
         <dependency><groupId>org.eclipse.parsson</groupId><artifactId>parsson</artifactId><scope>test</scope></dependency>
+        <dependency><groupId>org.eclipse</groupId><artifactId>yasson</artifactId><scope>test</scope></dependency>
         <dependency><groupId>net.bytebuddy</groupId><artifactId>byte-buddy</artifactId><scope>test</scope></dependency>
         <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer-junit</artifactId><scope>test</scope></dependency>
         <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>

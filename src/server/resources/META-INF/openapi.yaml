@@ -3632,6 +3632,9 @@ components:
         type: {type: string}
         state:
           $ref: "#/components/schemas/OutboxEventState"
+        destination: {type: [string, "null"], description: "where it is sent, such as `topic:justonce.order-events`"}
+        attempts: {type: integer, description: how often sending it has failed}
+        lastError: {type: [string, "null"], description: "why the last attempt failed; for a waiting event, why this node's relay fails, if it does"}
         claimedBy: {type: [string, "null"], description: the relay that is sending it; otherwise null}
         claimedUntil: {type: [string, "null"], format: date-time, description: when another relay may take over; null unless it is being sent}
         createdAt: {type: string, format: date-time}

@@ -65,6 +65,7 @@ class ArchitectureTest {
           "throttle",
           "problem",
           "http",
+          "paging",
           "platform");
 
   /** The library's packages whose types have names that hosts rely on, and so cannot move. */
@@ -85,6 +86,7 @@ class ArchitectureTest {
           entry("background", Set.of("dialect", "log", "metrics", "platform", "sql")),
           entry("throttle", Set.of("container")),
           entry("problem", Set.of("platform")),
+          entry("paging", Set.of("platform", "sql", "text")),
           entry("http", Set.of("container", "log", "platform", "text")),
           entry(
               "platform",
@@ -93,6 +95,8 @@ class ArchitectureTest {
           entry("idempotency", Set.of(FOUNDATION)),
           entry("messaging", Set.of(FOUNDATION)),
           entry("library", Set.of("idempotency", "messaging", FOUNDATION)),
+          entry("operations", Set.of("idempotency", "messaging", FOUNDATION)),
+          entry("testing", Set.of("idempotency", "messaging")),
           // The other modules.
           entry("business", Set.of(FOUNDATION)),
           entry("host", Set.of("idempotency", "messaging", FOUNDATION)),
@@ -190,6 +194,7 @@ class ArchitectureTest {
           entry(
               "admin",
               Set.of(
+                  "operations",
                   "correction",
                   "refund",
                   "accounting",
@@ -236,6 +241,7 @@ class ArchitectureTest {
           entry(
               "console",
               Set.of(
+                  "operations",
                   "correction",
                   "refund",
                   "accounting",
@@ -266,7 +272,7 @@ class ArchitectureTest {
   private static final String ANNOTATION_ONLY = "idempotency";
 
   private static final Set<String> OPERATORS =
-      Set.of("admin", "console", "gateway", "library", "host");
+      Set.of("admin", "console", "gateway", "library", "host", "operations", "testing");
 
   private static final List<String> MONEY_LAYERS =
       List.of("payment", "accounting", "order", "refund", "correction", "upgrade");

@@ -31,8 +31,10 @@
   <wasJmsEndpoint enabled="false"/>
   <messagingEngine>
     <queue id="deliveries"/>
+    <topicSpace id="news"/>
   </messagingEngine>
   <jmsConnectionFactory jndiName="jms/stock"><properties.wasJms/></jmsConnectionFactory>
   <jmsQueue id="deliveries" jndiName="jms/deliveries"><properties.wasJms queueName="deliveries"/></jmsQueue>
+  <jmsTopic jndiName="jms/events"><properties.wasJms topicName="events" topicSpace="news"/></jmsTopic>
   <jmsActivationSpec id="stock/stock-ejb/DeliveryListener"><properties.wasJms destinationRef="deliveries"/></jmsActivationSpec>
 </server>

@@ -1,6 +1,6 @@
 /**
  * Watches the commits of a host's beans: which ones a request has caused, and whether one is safe.
- * Nothing here commits: {@code idempotency.transaction} does that for a request, and {@code
- * messaging.inbox} for a message.
+ * {@link org.justonce.commitwatch.EffectTransaction} commits an effect with its inbox entry or
+ * stored result. A request commits in {@code idempotency.transaction}.
  */
 package org.justonce.commitwatch;

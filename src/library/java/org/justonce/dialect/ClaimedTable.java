@@ -8,19 +8,20 @@ import java.util.stream.Stream;
 import org.justonce.platform.SqlChange;
 
 /**
- * A table whose primary key decides which of several concurrent inserts wins. Callers pass only an
- * INSERT, which suffices on Derby. PostgreSQL also needs the key's columns for {@code ON CONFLICT},
- * and H2 and MySQL read or lock the row first, so their dialects recover the key from the
- * statement. If that is impossible, they just run the INSERT.
+ * A table whose key decides which of several concurrent inserts wins. Callers pass only an INSERT,
+ * which suffices on Derby. PostgreSQL also needs the key's columns for {@code ON CONFLICT}, and H2
+ * and MySQL read or lock the row first, so their dialects recover the key from the statement. If
+ * that is impossible, they just run the INSERT.
  */
 enum ClaimedTable {
   IDEMPOTENCY_RECORD("tenant, idempotency_key"),
   INBOX("consumer, message_id"),
-  MESSAGE_FAILURE("consumer, message_id, body_hash");
+  MESSAGE_FAILURE("consumer, message_id, body_hash"),
+  OUTBOX("stream, sequence");
 
   final String table = name().toLowerCase(Locale.ROOT);
 
-  /** The names of the primary key's columns, separated by commas. */
+  /** The names of the key's columns, separated by commas. */
   final String keyColumns;
 
   ClaimedTable(String key) {

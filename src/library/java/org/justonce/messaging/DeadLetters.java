@@ -29,7 +29,7 @@ import org.justonce.platform.ProblemException;
  * the duplicate id by which the broker would drop it. So one that has taken effect meanwhile is a
  * duplicate to the inbox, and its failure is then forgotten. One without any id gets a new one.
  *
- * <p>The broker is looked up when it is first needed: an application without {@code jms/justonce}
+ * <p>The broker is looked up when it is first needed: an application without a connection factory
  * just cannot use this.
  */
 @ApplicationScoped

@@ -16,10 +16,12 @@ public class DeliveryFailedException extends RuntimeException {
   private final transient Exception failure;
 
   /**
+   * For the library and for test doubles.
+   *
    * @param delivery as far as the broker knows, from 1
    * @param reason the kind of the failure, no text of a sender
    */
-  DeliveryFailedException(
+  public DeliveryFailedException(
       String consumer, String messageId, int delivery, String reason, Exception failure) {
     super(
         Log.line(

@@ -9,10 +9,11 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.justonce.messaging.outbox.EventOwner;
 import org.justonce.messaging.outbox.EventRetried;
+import org.justonce.messaging.outbox.OutboxClaims;
 import org.justonce.platform.Database;
 
 /**
- * Keeps events of the outbox back, and lets them go again.
+ * Keeps events of the outbox back, lets them go again, and discards them.
  *
  * <p>Whoever parks or retries takes the head of the event's stream first, as a relay does to claim
  * it: one statement, whose row count tells whether a relay has it. So of an operator and a relay
@@ -61,7 +62,7 @@ public class EventParking {
       BEING_SENT,
       /** The broker has it; nothing was changed. */
       ALREADY_SENT,
-      /** There is no such event. */
+      /** There is no such event, or it was discarded or has expired. */
       UNKNOWN
     }
   }
@@ -76,6 +77,22 @@ public class EventParking {
     CLAIMED,
     /** The broker has it; nothing was changed. */
     ALREADY_SENT,
+    /** There is no such event, or it was discarded or has expired. */
+    UNKNOWN
+  }
+
+  /** What has become of the wish to discard an event. */
+  public enum Discard {
+    /** It is not sent, and the later events of its stream no longer wait for it. */
+    DISCARDED,
+    /** It was discarded before, or has expired; nothing was changed. */
+    ALREADY_DROPPED,
+    /** An earlier event of its stream waits; nothing was changed. */
+    BEHIND_ANOTHER,
+    /** A relay may be sending it; nothing was changed. */
+    CLAIMED,
+    /** The broker has it; nothing was changed. */
+    ALREADY_SENT,
     /** There is no such event. */
     UNKNOWN
   }
@@ -84,14 +101,14 @@ public class EventParking {
    * Lets a relay send an event: unparks it, and clears {@code claimed_until}, which holds the
    * backoff of its stream after a rejection by the broker. This node's relay wakes at the commit.
    *
-   * <p>Transaction: mandatory. A relay that has its stream keeps it, and sends as far as it has
-   * seen the stream; what is no longer parked comes with the look after that.
+   * <p>Transaction: required. A relay that has its stream keeps it, and sends as far as it has seen
+   * the stream; what is no longer parked comes with the look after that.
    *
    * @throws jakarta.persistence.PersistenceException 503, when the store fails
    */
-  @Transactional(Transactional.TxType.MANDATORY)
+  @Transactional
   public Retry retry(String id) {
-    for (Optional<StoredEvent> found = events.committed(id); ; found = events.committed(id)) {
+    for (Optional<StoredEvent> found = undropped(id); ; found = undropped(id)) {
       if (found.isEmpty()) {
         return new Retry(Retry.Outcome.UNKNOWN, null, false);
       }
@@ -122,14 +139,14 @@ public class EventParking {
    * Keeps an event from being sent, and with it what comes after it in its stream, until it is
    * retried. What comes before it is sent. It is never purged.
    *
-   * <p>Transaction: mandatory. A relay whose claim was over before may still send it, if it was
+   * <p>Transaction: required. A relay whose claim was over before may still send it, if it was
    * paused; then it is sent, and no longer parked.
    *
    * @throws jakarta.persistence.PersistenceException 503, when the store fails
    */
-  @Transactional(Transactional.TxType.MANDATORY)
+  @Transactional
   public Parking park(String id) {
-    for (Optional<StoredEvent> found = events.committed(id); ; found = events.committed(id)) {
+    for (Optional<StoredEvent> found = undropped(id); ; found = undropped(id)) {
       if (found.isEmpty()) {
         return Parking.UNKNOWN;
       }
@@ -152,6 +169,39 @@ public class EventParking {
         return Parking.CLAIMED;
       }
     }
+  }
+
+  /**
+   * Gives up the first waiting event of a stream. Its row stays as long as that of a sent event. If
+   * an earlier attempt ended without the broker's response, the broker may have it all the same.
+   *
+   * <p>Transaction: required.
+   *
+   * @throws jakarta.persistence.PersistenceException 503, when the store fails
+   */
+  @Transactional
+  public Discard discard(String id) {
+    Optional<StoredEvent> found = events.committed(id);
+    boolean isHead = found.flatMap(event -> events.head(event.stream())).equals(Optional.of(id));
+    if (isHead && take(id, OutboxClaims.endOfWait(database) + ", dropped = 'DISCARDED'")) {
+      retried.accept(new EventRetried(id));
+      return Discard.DISCARDED;
+    }
+    return events
+        .committed(id)
+        .map(
+            event ->
+                switch (event.state()) {
+                  case SENT -> Discard.ALREADY_SENT;
+                  case DISCARDED, EXPIRED -> Discard.ALREADY_DROPPED;
+                  case WAITING, BEING_SENT, PARKED ->
+                      isHead ? Discard.CLAIMED : Discard.BEHIND_ANOTHER;
+                })
+        .orElse(Discard.UNKNOWN);
+  }
+
+  private Optional<StoredEvent> undropped(String id) {
+    return events.committed(id).filter(event -> event.isPending() || event.sentAt() != null);
   }
 
   /** Until the transaction ends no relay claims the stream, unless one has it already. */

@@ -13,10 +13,10 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
+import org.justonce.commitwatch.CommitGuard;
+import org.justonce.commitwatch.EffectTransaction;
 import org.justonce.log.CallContext;
-import org.justonce.messaging.inbox.CommitGuard;
 import org.justonce.messaging.inbox.InboxStore;
-import org.justonce.messaging.inbox.InboxTransaction;
 import org.justonce.messaging.incoming.ConsumerActivity;
 import org.justonce.messaging.incoming.ConsumerBulkhead;
 import org.justonce.messaging.incoming.ExpectedMessages;
@@ -59,7 +59,7 @@ public class IdempotentReceiver {
       "org.apache.activemq.artemis.ra.ActiveMQRALogger";
 
   @Inject private InboxStore inbox;
-  @Inject private InboxTransaction transaction;
+  @Inject private EffectTransaction transaction;
   @Inject private MessageFailures failures;
   @Inject private StoreOutage outage;
   @Inject private ConsumerBulkhead bulkhead;
@@ -76,7 +76,7 @@ public class IdempotentReceiver {
   /** For tests without a container, which begin and end the transaction themselves. */
   IdempotentReceiver(
       InboxStore inbox,
-      InboxTransaction transaction,
+      EffectTransaction transaction,
       MessageFailures failures,
       StoreOutage outage,
       ConsumerBulkhead bulkhead,

@@ -4,13 +4,12 @@ import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.TransactionSynchronizationRegistry;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
-import org.justonce.messaging.inbox.CommitGuard;
+import org.justonce.commitwatch.CommitGuard;
+import org.justonce.commitwatch.EffectTransaction;
 import org.justonce.messaging.inbox.InboxStore;
-import org.justonce.messaging.inbox.InboxTransaction;
 
 /**
  * The message layer: makes a message take effect once, however often it is delivered. An {@link
@@ -24,7 +23,7 @@ import org.justonce.messaging.inbox.InboxTransaction;
 public class Inbox {
 
   @Inject private InboxStore store;
-  @Inject private InboxTransaction transaction;
+  @Inject private EffectTransaction transaction;
   @Resource private TransactionSynchronizationRegistry registry;
 
   /** For the container. */
@@ -32,7 +31,9 @@ public class Inbox {
 
   /** For tests without a container, which begin and end the transaction themselves. */
   Inbox(
-      InboxStore store, InboxTransaction transaction, TransactionSynchronizationRegistry registry) {
+      InboxStore store,
+      EffectTransaction transaction,
+      TransactionSynchronizationRegistry registry) {
     this.store = store;
     this.transaction = transaction;
     this.registry = registry;
@@ -47,7 +48,8 @@ public class Inbox {
    * <p>Transaction: required. Inbox row and effect are in it; what the effect throws rolls both
    * back.
    *
-   * @return what the effect returned; empty for a duplicate, whose effect was not run
+   * @return what the effect returned; empty if that is null, and for a duplicate, whose effect was
+   *     not run. {@link org.justonce.idempotency.Once} gives a duplicate the first result
    * @throws MessageIdReusedException when the id came before with another body
    * @throws UnusableMessageException when the id or the consumer has half a surrogate pair
    * @throws jakarta.persistence.RollbackException when the effect returns but its transaction
@@ -57,7 +59,7 @@ public class Inbox {
    */
   public <T> Optional<T> once(Delivery delivery, Supplier<T> effect) {
     AtomicReference<T> result = new AtomicReference<>();
-    once(delivery, () -> result.set(Objects.requireNonNull(effect.get())), () -> {});
+    once(delivery, () -> result.set(effect.get()), () -> {});
     return Optional.ofNullable(result.get());
   }
 

@@ -18,6 +18,12 @@ public enum MessagingProblem implements ProblemType {
           + " duplicated.",
       "Send the same request again after the time in Retry-After. Messages that were already sent"
           + " again are not sent twice."),
+  DEAD_LETTER_QUEUE_MISSING(
+      "dead-letter-queue-missing",
+      503,
+      "The broker has no such dead letter queue",
+      "The broker responds, but has no queue of the name under which dead letters are looked for.",
+      "Create the queue, or set justonce.messages.dead-letter-queue to the name that it has."),
   DEAD_LETTER_NOT_FOUND(
       "dead-letter-not-found",
       404,
@@ -46,7 +52,13 @@ public enum MessagingProblem implements ProblemType {
       "A node is sending the events of this stream, and may already have sent this one. Nothing was"
           + " changed.",
       "Read the event again after a few seconds. If it was not sent, send the request again with a"
-          + " new key.");
+          + " new key."),
+  OUTBOX_EVENT_BEHIND_ANOTHER(
+      "outbox-event-behind-another",
+      409,
+      "An earlier event of this stream is waiting",
+      "Only the first waiting event of a stream can be discarded. Nothing was changed.",
+      "Retry or discard the earlier events first. To keep this one back until then, park it.");
 
   private final Description description;
 

@@ -5,43 +5,81 @@ import static org.justonce.text.SharedJson.JSON;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObject;
-import jakarta.persistence.EntityManager;
 import jakarta.transaction.Transactional;
-import java.sql.Timestamp;
 import java.time.Instant;
 import org.justonce.log.CallContext;
-import org.justonce.messaging.outbox.EventOwner;
-import org.justonce.messaging.outbox.OutboxTable;
-import org.justonce.messaging.outbox.RelayWakeUp;
+import org.justonce.messaging.jms.Address;
+import org.justonce.messaging.jms.OutgoingMessage;
+import org.justonce.messaging.outbox.MessagePayload;
+import org.justonce.messaging.outbox.OutboxBroker;
+import org.justonce.messaging.outbox.OutboxStore;
 import org.justonce.platform.SqlChange;
 import org.justonce.sql.Identifiers;
-import org.justonce.sql.LayersUnit;
+import org.justonce.sql.StoredInstant;
+import org.justonce.text.Sha256;
 
-/** Where events wait in the database: an event exists exactly if what it tells was committed. */
+/**
+ * Stores JMS messages in the database, in the caller's transaction. A relay sends them after the
+ * commit, so a message is sent exactly if what it tells was committed. After a crash it may be sent
+ * again, with the same {@code messageId}.
+ *
+ * <p>{@link #send} takes a message of your own design. {@link #append} wraps an event in Justonce's
+ * JSON envelope. When either throws, the transaction is rolled back.
+ */
 @ApplicationScoped
 public class Outbox {
 
-  @Inject @LayersUnit private EntityManager entityManager;
+  /** The row's {@code type} of a message that is no event. */
+  private static final String MESSAGE_TYPE = "message";
 
-  @Inject private RelayWakeUp relay;
-  @Inject private EventOwner owner;
-  @Inject private OutboxTable table;
+  /** Keeps the streams that the outbox numbers apart from those that callers number. */
+  private static final String ORDER_KEY_PREFIX = "key:";
+
+  @Inject private OutboxStore store;
+  @Inject private OutboxBroker broker;
 
   /** For the container. */
   public Outbox() {}
 
-  Outbox(EntityManager entityManager, RelayWakeUp relay, EventOwner owner) {
-    this.entityManager = entityManager;
-    this.relay = relay;
-    this.owner = owner;
-    this.table = new OutboxTable();
+  Outbox(OutboxStore store, OutboxBroker broker) {
+    this.store = store;
+    this.broker = broker;
   }
 
-  private static final String INSERT =
-      """
-      INSERT INTO outbox
-        (id, stream, sequence, type, payload, trace_context, created_at, claimed_by)
-      VALUES (?, ?, ?, ?, ?, ?, ?, ?)""";
+  /**
+   * Sends the message once this transaction has committed.
+   *
+   * <p>Transaction: mandatory.
+   *
+   * @return the id of its row, which is also its {@code messageId} unless you have set one
+   * @throws IllegalArgumentException when any string of the message has half a surrogate pair
+   * @throws IllegalStateException when the application has no connection factory for its
+   *     destination
+   */
+  @Transactional(Transactional.TxType.MANDATORY)
+  public String send(OutboxMessage message) {
+    String id = Identifiers.next();
+    Instant now = StoredInstant.now();
+    OutgoingMessage outgoing = message.withId(id);
+    WaitingEvent row =
+        new WaitingEvent(
+            id,
+            message.orderKey() == null ? id : streamOf(message.orderKey()),
+            1,
+            MESSAGE_TYPE,
+            MessagePayload.write(outgoing, now),
+            CallContext.current().trace().stored(),
+            now);
+    row.requireStorable();
+    storeMessage(row, outgoing);
+    return id;
+  }
+
+  private static String streamOf(String orderKey) {
+    int room = WaitingEvent.MAX_NAME_LENGTH - ORDER_KEY_PREFIX.length();
+    return ORDER_KEY_PREFIX
+        + (orderKey.length() <= room ? orderKey : Sha256.hex(orderKey).substring(0, room));
+  }
 
   /**
    * Appends an event to its stream. It belongs to the trace of what the thread is working on.
@@ -50,15 +88,16 @@ public class Outbox {
    *
    * @param stream what the events of one order share, 1 to 64 characters
    * @param sequence from 1, without gaps, assigned under the lock of the stream's subject
-   * @param type in the past tense, for example {@code order.paid}
+   * @param type in the past tense, for example {@code order.paid}; up to 64 characters
    * @param occurredAt when it happened
    * @param data the event's own members
-   * @throws IllegalArgumentException when any string of the event has half a surrogate pair
+   * @throws IllegalArgumentException when the stream has this sequence number already, stream or
+   *     type is too long, or any string of the event has half a surrogate pair
    */
   @Transactional(Transactional.TxType.MANDATORY)
   public void append(
       String stream, int sequence, String type, Instant occurredAt, JsonObject data) {
-    persist(event(stream, sequence, type, occurredAt, data));
+    append(event(stream, sequence, type, occurredAt, data));
   }
 
   /**
@@ -76,22 +115,31 @@ public class Outbox {
       String type,
       Instant occurredAt,
       JsonObject data) {
-    persist(event(stream, sequence, type, occurredAt, data).boundFor(destination));
+    append(event(stream, sequence, type, occurredAt, data).boundFor(Address.parse(destination)));
   }
 
-  private void persist(WaitingEvent event) {
-    event.requireWellFormed();
-    relay.afterCommit(event.id());
-    entityManager.persist(
-        new OutboxEvent(
-            event.id(),
-            event.stream(),
-            event.sequence(),
-            event.type(),
-            event.payload(),
-            event.traceContext(),
-            event.createdAt(),
-            owner.reservation()));
+  private void append(WaitingEvent event) {
+    event.requireStorable();
+    if (!storeEvent(event)) {
+      throw new IllegalArgumentException(
+          "The stream %s already has an event with the number %d."
+              .formatted(event.stream(), event.sequence()));
+    }
+  }
+
+  /** Internal: where {@link org.justonce.testing.RecordingOutbox} replaces the database. */
+  protected void storeMessage(WaitingEvent row, OutgoingMessage message) {
+    broker.requireRouteFor(message);
+    if (row.stream().equals(row.id())) {
+      store.insert(row);
+    } else {
+      store.insertLast(row);
+    }
+  }
+
+  /** Internal, like {@link #storeMessage}. Returns false if the event's number is taken. */
+  protected boolean storeEvent(WaitingEvent event) {
+    return store.insert(event);
   }
 
   /**
@@ -104,18 +152,8 @@ public class Outbox {
    */
   @Transactional(Transactional.TxType.MANDATORY)
   public SqlChange appending(WaitingEvent event) {
-    event.requireWellFormed();
-    relay.afterCommit(event.id());
-    return SqlChange.of(
-        INSERT,
-        event.id(),
-        event.stream(),
-        event.sequence(),
-        event.type(),
-        event.payload(),
-        event.traceContext(),
-        Timestamp.from(event.createdAt()),
-        table.mayBeShared() ? owner.reservation() : null);
+    event.requireStorable();
+    return store.insertion(event);
   }
 
   /** A new event, which is not appended yet. Parameters as of {@link #append}. */

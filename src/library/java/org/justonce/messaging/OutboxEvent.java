@@ -56,25 +56,23 @@ public class OutboxEvent {
   @Convert(converter = InstantConverter.class)
   private Instant parkedAt;
 
-  /** For JPA. */
-  protected OutboxEvent() {}
+  /** A copy of what the payload names, for queries; null for the application's topic. */
+  @Column(length = 512)
+  private String destination;
 
-  OutboxEvent(
-      String id,
-      String stream,
-      int sequence,
-      String type,
-      String payload,
-      String traceContext,
-      Instant createdAt,
-      String reservation) {
-    this.id = id;
-    this.stream = stream;
-    this.sequence = sequence;
-    this.type = type;
-    this.payload = payload;
-    this.traceContext = traceContext;
-    this.createdAt = createdAt;
-    this.claimedBy = reservation;
-  }
+  /** How often a relay has failed to send it; null for never. */
+  private Integer attempts;
+
+  @Column(name = "last_error", length = 1024)
+  private String lastError;
+
+  /**
+   * {@code DISCARDED} or {@code EXPIRED} if it will never be sent. {@code sentAt} is then the time
+   * at which it stopped waiting.
+   */
+  @Column(length = 16)
+  private String dropped;
+
+  /** For JPA. Rows are inserted by {@code OutboxStore}. */
+  protected OutboxEvent() {}
 }

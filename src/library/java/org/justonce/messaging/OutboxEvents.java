@@ -26,7 +26,8 @@ public class OutboxEvents {
   private static final String COLUMNS =
       """
       SELECT e.id, e.stream, e.sequence, e.type, e.created_at, e.sent_at, e.parked_at,
-        CASE WHEN NOT %s THEN e.claimed_by END, e.claimed_until, CURRENT_TIMESTAMP
+        CASE WHEN NOT %s THEN e.claimed_by END, e.claimed_until, CURRENT_TIMESTAMP,
+        e.destination, e.attempts, e.last_error, e.dropped
       FROM outbox e"""
           .formatted(EventOwner.IS_UNCLAIMED);
 
@@ -98,7 +99,7 @@ public class OutboxEvents {
             .and("e.type = ?", filter.type())
             .orderBy(order.of(key.stream()))
             .after(last, values -> values);
-    if (state != null && state != StoredEvent.State.SENT) {
+    if (state != null && state.isPending()) {
       // the order of the index that finds them
       query.orderBy(order.of(Stream.concat(Stream.of("e.sent_at"), key.stream())));
     }
@@ -117,7 +118,10 @@ public class OutboxEvents {
     Instant claimedUntil = instant(row[8]);
     boolean claimed =
         row[7] != null && claimedUntil != null && claimedUntil.isAfter(instant(row[9]));
-    StoredEvent.State state = state(sentAt, parkedAt, claimed);
+    StoredEvent.State state =
+        row[13] instanceof String dropped
+            ? StoredEvent.State.valueOf(dropped)
+            : state(sentAt, parkedAt, claimed);
     boolean beingSent = state == StoredEvent.State.BEING_SENT;
     return new StoredEvent(
         (String) row[0],
@@ -128,8 +132,11 @@ public class OutboxEvents {
         beingSent ? (String) row[7] : null,
         beingSent ? claimedUntil : null,
         instant(row[4]),
-        sentAt,
-        parkedAt);
+        state == StoredEvent.State.SENT ? sentAt : null,
+        parkedAt,
+        (String) row[10],
+        row[11] instanceof Number attempts ? attempts.intValue() : 0,
+        (String) row[12]);
   }
 
   private static StoredEvent.State state(Instant sentAt, Instant parkedAt, boolean claimed) {
@@ -194,7 +201,7 @@ public class OutboxEvents {
    */
   @Transactional
   public Optional<String> waitsFor(StoredEvent event) {
-    if (event.sentAt() != null) {
+    if (!event.isPending()) {
       return Optional.empty();
     }
     return firstId(

@@ -13,8 +13,12 @@ import org.justonce.messaging.outbox.EventOwner;
  * @param claimedBy the relay that has it; null unless it is being sent
  * @param claimedUntil when another relay may take it over; null unless it is being sent
  * @param createdAt when it happened
- * @param sentAt when a relay has noted that the broker has it; null before that
+ * @param sentAt when a relay has noted that the broker has it; null before that, and if it was
+ *     dropped
  * @param parkedAt since when it is parked; null when it is not
+ * @param destination such as {@code queue:orders}; null for {@code justonce.outbox.topic}
+ * @param attempts how often a relay has failed to send it
+ * @param lastError why the last of these attempts failed; null if none has
  */
 public record StoredEvent(
     String id,
@@ -26,7 +30,15 @@ public record StoredEvent(
     Instant claimedUntil,
     Instant createdAt,
     Instant sentAt,
-    Instant parkedAt) {
+    Instant parkedAt,
+    String destination,
+    int attempts,
+    String lastError) {
+
+  /** Whether it is still to be sent, now or after a retry. */
+  public boolean isPending() {
+    return state.isPending();
+  }
 
   /** What has become of an event up to this moment. */
   public enum State {
@@ -49,12 +61,22 @@ public record StoredEvent(
     PARKED("e.sent_at IS NULL AND e.parked_at IS NOT NULL"),
 
     /** The broker has it. */
-    SENT("e.sent_at IS NOT NULL");
+    SENT("e.sent_at IS NOT NULL AND e.dropped IS NULL"),
+
+    /** An operator has decided that it is not sent. */
+    DISCARDED("e.dropped = 'DISCARDED'"),
+
+    /** Its time to live has ended before it was sent. */
+    EXPIRED("e.dropped = 'EXPIRED'");
 
     private final String condition;
 
     State(String condition) {
       this.condition = condition;
+    }
+
+    boolean isPending() {
+      return this == WAITING || this == BEING_SENT || this == PARKED;
     }
 
     /** SQL for the rows, called {@code e}, that are in this state. */

@@ -9,13 +9,13 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.time.Instant;
-import org.justonce.node.json.NullableText;
 import org.justonce.platform.Log;
 import org.justonce.security.ApiClient;
 import org.justonce.security.AuditAction;
 import org.justonce.security.AuditedMoney;
 import org.justonce.sql.Identifiers;
 import org.justonce.sql.StoredInstant;
+import org.justonce.text.NullableText;
 
 /** One deed of an operator. */
 @Entity

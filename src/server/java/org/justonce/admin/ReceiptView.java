@@ -10,12 +10,12 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import org.justonce.correction.Correction;
-import org.justonce.node.json.NullableText;
 import org.justonce.payment.receipt.Receipt;
 import org.justonce.payment.receipt.ReceiptPart;
 import org.justonce.payment.receipt.RequestedRefund;
 import org.justonce.payment.receipt.Reversal;
 import org.justonce.payment.reversal.PaymentReversalFact;
+import org.justonce.text.NullableText;
 
 /**
  * A receipt as an operator may see it. The parts of other tenants, and their shares of refunds and

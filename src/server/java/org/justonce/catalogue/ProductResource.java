@@ -26,11 +26,11 @@ import java.util.regex.Pattern;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.library.DelegatingResource;
 import org.justonce.node.json.RequestDocument;
-import org.justonce.node.paging.PageLimit;
-import org.justonce.node.paging.PageRequest;
-import org.justonce.node.paging.PageResponse;
-import org.justonce.node.paging.QueryParameter;
 import org.justonce.node.paging.TextCursor;
+import org.justonce.paging.PageLimit;
+import org.justonce.paging.PageRequest;
+import org.justonce.paging.PageResponse;
+import org.justonce.paging.QueryParameter;
 import org.justonce.security.Roles;
 
 /** The REST resource for products and their stock movements. */

@@ -3,7 +3,7 @@ package org.justonce.catalogue;
 import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonObject;
-import org.justonce.node.json.NullableText;
+import org.justonce.text.NullableText;
 
 /** A product with its stock, as the API and the console show it. The name may be null. */
 public record ProductView(

@@ -11,8 +11,8 @@ import jakarta.persistence.Table;
 import java.io.Serializable;
 import java.time.Instant;
 import java.util.Objects;
-import org.justonce.node.json.NullableText;
 import org.justonce.sql.Identifiers;
+import org.justonce.text.NullableText;
 
 /** An immutable record of a stock change that no order caused, such as a delivery or a count. */
 @Entity

@@ -23,7 +23,7 @@ import org.justonce.console.page.FormFields;
 import org.justonce.console.page.PageParameters;
 import org.justonce.console.page.PagedList;
 import org.justonce.node.paging.ListCursor;
-import org.justonce.node.paging.QueryParameter;
+import org.justonce.node.paging.TimeParameter;
 import org.justonce.platform.ProblemException;
 import org.justonce.security.ApiKeyService;
 import org.justonce.security.ApiKeyView;
@@ -133,7 +133,7 @@ public class ApiKeysPage extends PagedList<ApiKeyView> {
   private FormFields members() {
     List<String> roles =
         Roles.ALL.stream().filter(role -> Boolean.TRUE.equals(ticked.get(role))).toList();
-    LocalDate day = QueryParameter.day("Last day", lastDay);
+    LocalDate day = TimeParameter.day("Last day", lastDay);
     return new FormFields()
         .with("expiresAt", day == null ? null : BusinessTime.startOfDay(day.plusDays(1)).toString())
         .with("client", newClient)

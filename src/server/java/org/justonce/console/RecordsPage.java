@@ -12,7 +12,7 @@ import org.justonce.console.page.PageParameters;
 import org.justonce.idempotency.administration.IdempotencyRecords;
 import org.justonce.idempotency.administration.RecordCursor;
 import org.justonce.idempotency.administration.StoredRecord;
-import org.justonce.node.paging.QueryParameter;
+import org.justonce.paging.QueryParameter;
 import org.justonce.security.KeyScopes;
 
 /** The idempotency records in the console. */

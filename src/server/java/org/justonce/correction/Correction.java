@@ -11,10 +11,10 @@ import jakarta.validation.constraints.Size;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
-import org.justonce.node.json.NullableText;
 import org.justonce.node.json.RequestDocument;
 import org.justonce.payment.AmountRule;
 import org.justonce.sql.Identifiers;
+import org.justonce.text.NullableText;
 import org.justonce.text.StoredText;
 
 /**

@@ -7,7 +7,7 @@ import jakarta.json.JsonValue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
-import org.justonce.node.json.NullableText;
+import org.justonce.text.NullableText;
 
 /**
  * One attempt to deliver an event to a webhook endpoint.

@@ -6,7 +6,7 @@ import jakarta.json.JsonObject;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
-import org.justonce.node.json.NullableText;
+import org.justonce.text.NullableText;
 
 /**
  * The delivery of one event to one webhook endpoint.

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
-import org.justonce.node.json.NullableText;
+import org.justonce.text.NullableText;
 
 /**
  * A webhook endpoint: a URL to which a tenant's events are posted.

@@ -8,10 +8,10 @@ import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import org.justonce.node.paging.PageLimit;
-import org.justonce.node.paging.PageResponse;
-import org.justonce.node.paging.QueryParameter;
 import org.justonce.node.paging.TextCursor;
+import org.justonce.paging.PageLimit;
+import org.justonce.paging.PageResponse;
+import org.justonce.paging.QueryParameter;
 import org.justonce.sql.Identifiers;
 
 /** The paging parameters of the webhook API's lists: the page size and the cursor. */

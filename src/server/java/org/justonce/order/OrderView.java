@@ -11,13 +11,13 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.justonce.node.json.NullableText;
 import org.justonce.node.paging.ListCursor;
 import org.justonce.order.command.Adjustment;
 import org.justonce.payment.hold.AuthorizationView;
 import org.justonce.payment.receipt.OrderBalance;
 import org.justonce.payment.receipt.Payment;
 import org.justonce.sql.StoredInstant;
+import org.justonce.text.NullableText;
 
 /**
  * An order as the API and the console show it.

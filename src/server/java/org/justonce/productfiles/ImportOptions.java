@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import org.justonce.node.paging.QueryParameter;
+import org.justonce.paging.QueryParameter;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.ProblemException;
 import org.justonce.spreadsheet.Column;

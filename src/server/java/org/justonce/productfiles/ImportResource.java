@@ -21,7 +21,7 @@ import org.justonce.library.DelegatingResource;
 import org.justonce.node.http.FileBody;
 import org.justonce.node.http.FileUpload;
 import org.justonce.node.http.QueryParams;
-import org.justonce.node.paging.QueryParameter;
+import org.justonce.paging.QueryParameter;
 import org.justonce.platform.Problem;
 import org.justonce.security.Roles;
 

@@ -9,8 +9,8 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.time.Instant;
-import org.justonce.node.json.NullableText;
 import org.justonce.node.paging.ListCursor;
+import org.justonce.text.NullableText;
 
 /** A provider's event that is stored for operators, usually because it could not be applied. */
 @Entity

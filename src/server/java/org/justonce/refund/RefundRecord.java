@@ -11,10 +11,10 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import org.justonce.node.json.Nfc;
-import org.justonce.node.json.NullableText;
 import org.justonce.node.json.RequestDocument;
 import org.justonce.payment.ProviderName;
 import org.justonce.payment.ValueDate;
+import org.justonce.text.NullableText;
 import org.justonce.text.StoredText;
 
 /**

@@ -6,11 +6,11 @@ import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.time.Instant;
 import java.util.List;
-import org.justonce.node.json.NullableText;
 import org.justonce.node.paging.ListCursor;
 import org.justonce.order.command.PlaceOrder;
 import org.justonce.order.command.ReturnLines;
 import org.justonce.payment.reversal.RefundStatus;
+import org.justonce.text.NullableText;
 
 /**
  * A refund as the API and the console show it. Fields that do not apply are null.

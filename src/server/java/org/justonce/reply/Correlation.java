@@ -11,8 +11,8 @@ import java.util.Objects;
 import java.util.Optional;
 import org.justonce.messaging.IdempotentReceiver;
 import org.justonce.messaging.incoming.MessageOrigin;
-import org.justonce.node.json.NullableText;
 import org.justonce.node.json.StoredJson;
+import org.justonce.text.NullableText;
 
 /**
  * The id by which a requester matches a reply to its request. A reply repeats the request's

@@ -9,7 +9,6 @@ import jakarta.jms.Message;
 import jakarta.jms.Queue;
 import jakarta.jms.Topic;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
@@ -21,6 +20,7 @@ import org.justonce.log.TraceContext;
 import org.justonce.messaging.IdempotentReceiver;
 import org.justonce.messaging.UnusableMessageException;
 import org.justonce.messaging.incoming.MessageOrigin;
+import org.justonce.messaging.jms.Address;
 import org.justonce.messaging.jms.OutgoingMessage;
 import org.justonce.node.json.StoredJson;
 
@@ -98,14 +98,12 @@ record ReplyAddress(String destination, boolean isTopic, Correlation correlation
     ByteBuffer bytes =
         correlation.isBytes() ? ByteBuffer.wrap(HexFormat.of().parseHex(correlation.id())) : null;
     return new OutgoingMessage(
-        destination,
-        isTopic,
+        new Address(isTopic, destination),
         deduplicationId,
-        bytes == null ? correlation.id() : null,
+        OutgoingMessage.Headers.correlatedBy(bytes == null ? correlation.id() : null, bytes),
         properties,
         text,
-        bytes,
-        Duration.ZERO);
+        null);
   }
 
   /**

@@ -5,7 +5,7 @@ import static org.justonce.text.SharedJson.JSON;
 import jakarta.json.JsonObject;
 import java.time.Instant;
 import java.util.List;
-import org.justonce.node.json.NullableText;
+import org.justonce.text.NullableText;
 
 /**
  * An API key as operators see it: never its text, nor the hash of it.

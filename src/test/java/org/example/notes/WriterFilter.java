@@ -26,7 +26,7 @@ public class WriterFilter implements ContainerRequestFilter {
     }
   }
 
-  /** The security context of a caller that has a name and no roles. */
+  /** The security context of a caller that has a name, and only the role of that name. */
   public record Writer(String name) implements SecurityContext {
 
     @Override
@@ -36,7 +36,7 @@ public class WriterFilter implements ContainerRequestFilter {
 
     @Override
     public boolean isUserInRole(String role) {
-      return false;
+      return role.equals(name);
     }
 
     @Override

@@ -33,6 +33,7 @@ class SdkDocumentationTest {
         text("src/test/java/org/example")
             + text("src/test/resources/tickets")
             + text("src/test/resources/notes")
+            + text("src/test/resources/bookshop")
             + text("src/test/resources/stock");
     List<String> snippets = snippets("library.md");
     assertThat(snippets).hasSizeGreaterThan(5);

@@ -228,11 +228,11 @@ public class IdempotencyRecords {
    * have its effect again. Other nodes repeat an answer that they remember for up to two seconds
    * more.
    *
-   * <p>Transaction: mandatory. A record whose key a run holds is left alone.
+   * <p>Transaction: required. A record whose key a run holds is left alone.
    *
    * @throws jakarta.persistence.PersistenceException 503, when the store fails
    */
-  @Transactional(Transactional.TxType.MANDATORY)
+  @Transactional
   public Expiry expire(RecordId id) {
     Claim expired =
         database.claimByUpdate(

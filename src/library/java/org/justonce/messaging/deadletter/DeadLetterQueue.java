@@ -2,9 +2,9 @@ package org.justonce.messaging.deadletter;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.jms.ConnectionFactory;
 import jakarta.jms.DeliveryMode;
 import jakarta.jms.Destination;
+import jakarta.jms.InvalidDestinationException;
 import jakarta.jms.JMSException;
 import jakarta.jms.JMSRuntimeException;
 import jakarta.jms.Message;
@@ -24,7 +24,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
-import javax.naming.NamingException;
 import org.justonce.messaging.ConsumedQueue;
 import org.justonce.messaging.DeadLetter;
 import org.justonce.messaging.DeadLetterId;
@@ -117,7 +116,7 @@ public class DeadLetterQueue {
    */
   @Transactional(Transactional.TxType.NOT_SUPPORTED)
   public int count(ConsumedQueue from, int most) throws JMSException {
-    try (BrokerSession jms = BrokerSession.open(broker());
+    try (BrokerSession jms = BrokerSession.open(ConnectionFactoryLookup.lookUp());
         QueueBrowser browser =
             jms.browse(Destinations.configured().deadLetters(from), selector(from))) {
       Enumeration<?> messages = browser.getEnumeration();
@@ -143,7 +142,7 @@ public class DeadLetterQueue {
     List<DeadLetter.DeadMessage> front = new ArrayList<>();
     List<DeadLetter.DeadMessage> behind = new ArrayList<>();
     boolean passed = false;
-    try (BrokerSession jms = BrokerSession.open(broker());
+    try (BrokerSession jms = BrokerSession.open(ConnectionFactoryLookup.lookUp());
         QueueBrowser browser = jms.browse(Destinations.configured().deadLetters(from), selector)) {
       Enumeration<?> messages = browser.getEnumeration();
       boolean wantsMore = true;
@@ -164,7 +163,7 @@ public class DeadLetterQueue {
         requireAnswer(jms, from, selector);
       }
     } catch (JMSException | JMSRuntimeException e) {
-      throw unavailable(e);
+      throw problemOf(e, from);
     }
     return passed ? behind : front;
   }
@@ -206,7 +205,7 @@ public class DeadLetterQueue {
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   public boolean redrive(ConsumedQueue from, DeadLetterId id) {
-    try (BrokerSession jms = BrokerSession.open(broker());
+    try (BrokerSession jms = BrokerSession.open(ConnectionFactoryLookup.lookUp());
         MessageConsumer consumer =
             jms.consume(Destinations.configured().deadLetters(from), selector(from, id))) {
       Message message = consumer.receive(TAKE_MS);
@@ -222,19 +221,19 @@ public class DeadLetterQueue {
           "The broker takes no messages now: its disk or the queue is full. This message was not"
               + " sent and is still a dead letter. Make room, then send the same request again.");
     } catch (JMSException | JMSRuntimeException e) {
-      throw unavailable(e);
+      throw problemOf(e, from);
     }
   }
 
   /** Takes a message from the dead letters for good; otherwise as {@link #redrive}. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   public boolean discard(ConsumedQueue from, DeadLetterId id) {
-    try (BrokerSession jms = BrokerSession.open(broker());
+    try (BrokerSession jms = BrokerSession.open(ConnectionFactoryLookup.lookUp());
         MessageConsumer consumer =
             jms.consume(Destinations.configured().deadLetters(from), selector(from, id))) {
       return consumer.receive(TAKE_MS) != null;
     } catch (JMSException | JMSRuntimeException e) {
-      throw unavailable(e);
+      throw problemOf(e, from);
     }
   }
 
@@ -334,18 +333,24 @@ public class DeadLetterQueue {
         : null;
   }
 
-  private static ProblemException unavailable(Exception cause) {
+  private static ProblemException problemOf(Exception cause, ConsumedQueue from) {
     LOG.warn("The broker failed while reading or sending dead letters", cause);
+    String name = Destinations.configured().deadLetters(from);
+    if (isMissingQueue(cause, name)) {
+      return new ProblemException(
+          MessagingProblem.DEAD_LETTER_QUEUE_MISSING,
+          "The broker has no queue %s. Set justonce.messages.dead-letter-queue to the name of its dead letter queue."
+              .formatted(name));
+    }
     return new ProblemException(
         MessagingProblem.BROKER_UNAVAILABLE, "The broker did not answer, or refused the request.");
   }
 
-  private static ConnectionFactory broker() {
-    try {
-      return ConnectionFactoryLookup.lookUp();
-    } catch (NamingException e) {
-      throw new IllegalStateException(
-          "Dead letters need the JNDI resource " + ConnectionFactoryLookup.JNDI_NAMES_TEXT, e);
-    }
+  /** Artemis reports a queue that it cannot look up by a plain {@link JMSException}. */
+  private static boolean isMissingQueue(Exception failure, String name) {
+    String text = String.valueOf(failure.getMessage());
+    return text.contains(name)
+        && (failure instanceof InvalidDestinationException
+            || text.startsWith("There is no queue with name"));
   }
 }

@@ -9,6 +9,7 @@ import jakarta.transaction.Transactional;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.justonce.commitwatch.CommitGuard;
 import org.justonce.container.SetupException;
 import org.justonce.messaging.Delivery;
 import org.justonce.messaging.InboxEntry;

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.justonce.messaging.IdempotentReceiver;
 import org.justonce.messaging.Outbox;
 import org.justonce.messaging.WaitingEvent;
 
@@ -41,12 +42,13 @@ public final class ReceivedEvent {
   }
 
   /**
-   * Waits with a failed event in hand, so that the next ones of its stream stay behind it. A
-   * broker's own redelivery delay would let them overtake. Returns at once for other messages.
+   * Waits with a failed event or ordered message in hand, so that the next ones of its stream stay
+   * behind it. A broker's own redelivery delay would let them overtake. Returns at once for other
+   * messages.
    */
   public static void backOff(Message message, int deliveryCount) {
     try {
-      if (id(message).isPresent()) {
+      if (isOrdered(message) || id(message).isPresent()) {
         Thread.sleep(backoff(deliveryCount));
       }
     } catch (InterruptedException _) {
@@ -54,6 +56,12 @@ public final class ReceivedEvent {
     } catch (JMSException | RuntimeException _) {
       // What cannot be read is no event.
     }
+  }
+
+  /** Whether it looks like a message that {@link Outbox#send} has sent with an order key. */
+  private static boolean isOrdered(Message message) throws JMSException {
+    return message.propertyExists(IdempotentReceiver.MESSAGE_ID)
+        && message.getStringProperty(WaitingEvent.GROUP_PROPERTY) != null;
   }
 
   static Duration backoff(int deliveryCount) {

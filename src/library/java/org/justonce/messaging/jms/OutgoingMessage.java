@@ -5,30 +5,47 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * A persistent text message that is to be sent.
+ * A persistent message that is to be sent.
  *
  * @param duplicateId the id for the broker's duplicate detection, the same in every attempt
- * @param correlationId null for none
- * @param correlationBytes a correlation id of bytes, in place of the string; null for none
- * @param timeToLive zero for a message that never expires
+ * @param body of a text message; may be null
+ * @param bytes the body of a bytes message, in place of the text; null for a text message
  */
 public record OutgoingMessage(
-    String destination,
-    boolean isTopic,
+    Address destination,
     String duplicateId,
-    String correlationId,
+    Headers headers,
     Map<String, ?> properties,
     String body,
-    ByteBuffer correlationBytes,
-    Duration timeToLive) {
-  /** Creates a message that never expires and has no binary correlation id. */
-  public OutgoingMessage(
-      String destination,
-      boolean isTopic,
-      String duplicateId,
+    ByteBuffer bytes) {
+
+  /**
+   * The JMS headers that a sender chooses. Each object but the time to live may be null.
+   *
+   * @param correlationBytes a correlation id of bytes, in place of the string
+   * @param timeToLive zero for a message that never expires
+   */
+  public record Headers(
       String correlationId,
-      Map<String, ?> properties,
-      String body) {
-    this(destination, isTopic, duplicateId, correlationId, properties, body, null, Duration.ZERO);
+      ByteBuffer correlationBytes,
+      Address replyTo,
+      String type,
+      int priority,
+      Duration timeToLive) {
+
+    /** As in JMS. */
+    public static final int DEFAULT_PRIORITY = 4;
+
+    public static final Headers NONE = correlatedBy(null, null);
+
+    public static Headers correlatedBy(String id, ByteBuffer bytes) {
+      return new Headers(id, bytes, null, null, DEFAULT_PRIORITY, Duration.ZERO);
+    }
+  }
+
+  /** A text message without headers. */
+  public OutgoingMessage(
+      Address destination, String duplicateId, Map<String, ?> properties, String body) {
+    this(destination, duplicateId, Headers.NONE, properties, body, null);
   }
 }

@@ -1,5 +1,6 @@
 package org.justonce.messaging.jms;
 
+import jakarta.jms.BytesMessage;
 import jakarta.jms.CompletionListener;
 import jakarta.jms.Connection;
 import jakarta.jms.Destination;
@@ -31,7 +32,7 @@ final class SendingSession {
   private final String duplicateIdProperty;
   private final boolean isTransacted;
   private final boolean isArtemis;
-  private final Map<String, Destination> destinations = new HashMap<>();
+  private final Map<Address, Destination> destinations = new HashMap<>();
 
   /** Opens a session that is closed with the connection. */
   SendingSession(Connection connection, String duplicateIdProperty) throws JMSException {
@@ -63,8 +64,9 @@ final class SendingSession {
   private Optional<Exception> send(List<OutgoingMessage> messages) throws JMSException {
     List<Confirmation> confirmations = new ArrayList<>();
     for (OutgoingMessage outgoing : messages) {
-      producer.setTimeToLive(outgoing.timeToLive().toMillis());
-      Destination destination = destination(outgoing.destination(), outgoing.isTopic());
+      producer.setTimeToLive(outgoing.headers().timeToLive().toMillis());
+      producer.setPriority(outgoing.headers().priority());
+      Destination destination = destination(outgoing.destination());
       if (isTransacted && isArtemis) {
         Confirmation confirmation = new Confirmation();
         confirmations.add(confirmation);
@@ -99,31 +101,46 @@ final class SendingSession {
    * replicated yet. It sends a dummy message and rolls it back: Artemis writes each broker's
    * journal in order, and confirms a rollback only once it is written.
    */
-  void awaitJournal(String name, boolean isTopic) throws JMSException {
-    destination(name, isTopic);
+  void awaitJournal(Address address) throws JMSException {
+    destination(address);
     if (isTransacted && isArtemis) {
-      send(List.of(new OutgoingMessage(name, isTopic, Identifiers.next(), null, Map.of(), "")));
+      send(List.of(new OutgoingMessage(address, Identifiers.next(), Map.of(), "")));
       session.rollback();
     }
   }
 
   /** Looks the destination up at the broker, and caches it. */
-  Destination destination(String name, boolean isTopic) throws JMSException {
-    String key = isTopic + name;
-    if (!destinations.containsKey(key)) {
-      destinations.put(key, isTopic ? session.createTopic(name) : session.createQueue(name));
+  Destination destination(Address address) throws JMSException {
+    if (!destinations.containsKey(address)) {
+      String name = address.name();
+      destinations.put(
+          address, address.isTopic() ? session.createTopic(name) : session.createQueue(name));
     }
-    return destinations.get(key);
+    return destinations.get(address);
+  }
+
+  private Message withBody(OutgoingMessage outgoing) throws JMSException {
+    if (outgoing.bytes() == null) {
+      return session.createTextMessage(outgoing.body());
+    }
+    BytesMessage message = session.createBytesMessage();
+    message.writeBytes(outgoing.bytes().array());
+    return message;
   }
 
   private Message message(OutgoingMessage outgoing) throws JMSException {
-    Message message = session.createTextMessage(outgoing.body());
-    if (outgoing.correlationBytes() == null) {
-      message.setJMSCorrelationID(outgoing.correlationId());
+    Message message = withBody(outgoing);
+    OutgoingMessage.Headers headers = outgoing.headers();
+    if (headers.correlationBytes() == null) {
+      message.setJMSCorrelationID(headers.correlationId());
     } else {
-      byte[] bytes = new byte[outgoing.correlationBytes().remaining()];
-      outgoing.correlationBytes().duplicate().get(bytes);
-      message.setJMSCorrelationIDAsBytes(bytes);
+      message.setJMSCorrelationIDAsBytes(headers.correlationBytes().array());
+    }
+    if (headers.replyTo() != null) {
+      message.setJMSReplyTo(destination(headers.replyTo()));
+    }
+    if (headers.type() != null) {
+      message.setJMSType(headers.type());
     }
     for (Map.Entry<String, ?> property : outgoing.properties().entrySet()) {
       message.setObjectProperty(property.getKey(), property.getValue());

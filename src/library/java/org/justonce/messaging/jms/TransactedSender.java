@@ -1,9 +1,13 @@
 package org.justonce.messaging.jms;
 
+import static org.justonce.messaging.jms.ConnectionFactoryLookup.TRANSACTED_SETTING;
+
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
 import jakarta.jms.JMSRuntimeException;
+import jakarta.jms.QueueConnectionFactory;
+import jakarta.jms.TopicConnectionFactory;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -15,10 +19,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import javax.naming.InitialContext;
-import javax.naming.NamingException;
-import org.eclipse.microprofile.config.Config;
-import org.eclipse.microprofile.config.ConfigProvider;
 
 /**
  * Sends events and replies to the broker, each batch in one local JMS transaction. A message counts
@@ -28,8 +28,6 @@ import org.eclipse.microprofile.config.ConfigProvider;
  * <p>Transaction: none may be active.
  */
 public final class TransactedSender {
-
-  private static final String FACTORY_SETTING = "justonce.outbox.transacted-factory";
 
   private final ConnectionFactory broker;
   private final String duplicateIdProperty;
@@ -45,40 +43,39 @@ public final class TransactedSender {
 
   /**
    * Creates a sender on the factory that {@code justonce.outbox.transacted-factory} names, else on
-   * {@code jms/justonce}.
+   * the one of {@link ConnectionFactoryLookup}.
    *
    * @throws IllegalStateException when the server has no such factory
    */
   public static TransactedSender configured() {
-    Config config = ConfigProvider.getConfig();
     return on(
-        config.getOptionalValue(FACTORY_SETTING, String.class),
-        config
-            .getOptionalValue("justonce.outbox.duplicate-id-property", String.class)
+        ConnectionFactoryLookup.setting(TRANSACTED_SETTING),
+        ConnectionFactoryLookup.setting("justonce.outbox.duplicate-id-property")
             .orElse("_AMQ_DUPL_ID"));
   }
 
   static TransactedSender on(Optional<String> factory, String duplicateIdProperty) {
-    try {
-      return new TransactedSender(
-          factory.isPresent()
-              ? InitialContext.doLookup(factory.get())
-              : ConnectionFactoryLookup.lookUp(),
-          duplicateIdProperty,
-          factory.isPresent());
-    } catch (NamingException | ClassCastException e) {
+    return new TransactedSender(
+        factory
+            .map(name -> ConnectionFactoryLookup.named(TRANSACTED_SETTING, name))
+            .orElseGet(ConnectionFactoryLookup::lookUp),
+        duplicateIdProperty,
+        factory.isPresent());
+  }
+
+  /**
+   * Rejects a topic if the factory is only for queues, and the reverse.
+   *
+   * @throws IllegalStateException with the setting to change
+   */
+  public void requireSupported(Address address) {
+    boolean isForQueues = broker instanceof QueueConnectionFactory;
+    boolean isForTopics = broker instanceof TopicConnectionFactory;
+    if (isForQueues != isForTopics && isForTopics != address.isTopic()) {
       throw new IllegalStateException(
-          factory
-              .map(
-                  name ->
-                      FACTORY_SETTING
-                          + " is '"
-                          + name
-                          + "', but the server has no connection factory of that name")
-              .orElse(
-                  "Sending messages needs the JNDI resource "
-                      + ConnectionFactoryLookup.JNDI_NAMES_TEXT),
-          e);
+          "The outbox's connection factory is only for %s, and cannot reach %s. Set %s to a general ConnectionFactory."
+              .formatted(
+                  isForTopics ? "topics" : "queues", address, ConnectionFactoryLookup.SETTING));
     }
   }
 
@@ -147,15 +144,19 @@ public final class TransactedSender {
   /**
    * Checks that the broker responds by looking up a topic; a pooled connection proves nothing.
    *
+   * @param topic if there is none, this only finds out that no session can be opened
    * @param mustWrite whether a broker whose disk stalls counts as not responding
    * @throws jakarta.jms.JMSRuntimeException when it does not respond
    */
-  public void probe(String topic, boolean mustWrite) {
+  public void probe(Optional<String> topic, boolean mustWrite) {
+    Optional<Address> address = topic.map(name -> new Address(true, name));
+    address.ifPresent(this::requireSupported);
     try (Connection connection = broker.createConnection()) {
-      if (mustWrite) {
-        session(connection).awaitJournal(topic, true);
-      } else {
-        session(connection).destination(topic, true);
+      SendingSession session = session(connection);
+      if (address.isPresent() && mustWrite) {
+        session.awaitJournal(address.get());
+      } else if (address.isPresent()) {
+        session.destination(address.get());
       }
     } catch (JMSException e) {
       throw BrokerSession.unchecked(e);
@@ -166,7 +167,7 @@ public final class TransactedSender {
     SendingSession session = new SendingSession(connection, duplicateIdProperty);
     if (needsTransactions && !session.isTransacted()) {
       throw new IllegalStateException(
-          FACTORY_SETTING + " must name a factory that allows local transactions");
+          TRANSACTED_SETTING + " must name a factory that allows local transactions");
     }
     return session;
   }
@@ -216,8 +217,7 @@ public final class TransactedSender {
           return;
         }
         // A duplicate is on the primary broker's disk, but may not be on its replica yet.
-        OutgoingMessage duplicate = toMessage.apply(item);
-        session.awaitJournal(duplicate.destination(), duplicate.isTopic());
+        session.awaitJournal(toMessage.apply(item).destination());
       }
       sent.add(stream.remove());
     }

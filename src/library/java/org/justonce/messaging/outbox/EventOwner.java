@@ -10,6 +10,8 @@ import java.util.stream.Collectors;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
 import org.eclipse.microprofile.config.ConfigProvider;
+import org.justonce.messaging.WaitingEvent;
+import org.justonce.messaging.jms.ConnectionFactoryLookup;
 import org.justonce.messaging.jms.Destinations;
 import org.justonce.platform.Log;
 import org.justonce.text.Sha256;
@@ -21,6 +23,10 @@ import org.justonce.text.Sha256;
  * and a hash of the application's name. The event belongs to an application that matches either
  * hash, so the topic or the WAR can be renamed while events wait. The relay (the sending thread)
  * claims an event by appending its token.
+ *
+ * <p>A host's own message is reserved in the same way, but by the connection factory's name where
+ * that is set. Its hashes differ from those of events, so that a relay of 1.3.0 beside this one
+ * leaves it alone: that relay would send it as an event.
  */
 @ApplicationScoped
 public class EventOwner {
@@ -49,18 +55,25 @@ public class EventOwner {
   private final List<String> patterns = new ArrayList<>();
 
   private String reservation;
+  private String messageReservation;
+  private boolean hasTopic = true;
 
   /** For the container, which then calls {@link #configure}. */
   public EventOwner() {}
 
-  EventOwner(Optional<String> topic, Optional<String> name, Optional<String> ownerName) {
-    identify(topic, name, ownerName);
+  EventOwner(
+      Optional<String> topic,
+      Optional<String> factory,
+      Optional<String> name,
+      Optional<String> ownerName) {
+    identify(topic, factory, name, ownerName);
   }
 
   @PostConstruct
   void configure() {
     identify(
         Destinations.configured().topic(),
+        ConfigProvider.getConfig().getOptionalValue(ConnectionFactoryLookup.SETTING, String.class),
         applicationName(),
         ConfigProvider.getConfig().getOptionalValue(SETTING, String.class));
   }
@@ -74,18 +87,37 @@ public class EventOwner {
     }
   }
 
-  private void identify(Optional<String> topic, Optional<String> name, Optional<String> ownerName) {
-    if (topic.isPresent()) {
-      String topicHash = hash("topic " + topic.get());
-      String nameHash = name.map(it -> hash("name " + it)).orElse(topicHash);
-      reservation = "@" + topicHash + nameHash;
-      patterns.add("@" + topicHash + "%");
-      patterns.add("@" + "_".repeat(HASH_LENGTH) + nameHash + "%");
+  private void identify(
+      Optional<String> topic,
+      Optional<String> factory,
+      Optional<String> name,
+      Optional<String> ownerName) {
+    hasTopic = topic.isPresent();
+    if (hasTopic) {
+      reservation = recognize("topic " + topic.get(), name.map("name "::concat));
     }
+    messageReservation =
+        recognize(
+            "messages by " + factory.or(() -> topic).or(() -> name).orElse(""),
+            name.map("messages of "::concat));
     if (ownerName.isPresent()) {
-      reservation = "@" + hash("owner " + ownerName.get()).repeat(2);
-      patterns.add(reservation + "%");
+      reservation = recognizeExactly("owner " + ownerName.get());
+      messageReservation = recognizeExactly("messages of owner " + ownerName.get());
     }
+  }
+
+  /** Returns the reservation with both hashes. From now on, one with either is recognized. */
+  private String recognize(String route, Optional<String> name) {
+    String nameHash = hash(name.orElse(route));
+    patterns.add("@" + hash(route) + "%");
+    patterns.add("@" + "_".repeat(HASH_LENGTH) + nameHash + "%");
+    return "@" + hash(route) + nameHash;
+  }
+
+  private String recognizeExactly(String owner) {
+    String exact = "@" + hash(owner).repeat(2);
+    patterns.add(exact + "%");
+    return exact;
   }
 
   private static String hash(String text) {
@@ -93,11 +125,16 @@ public class EventOwner {
   }
 
   /**
-   * The reservation for a new event. It is null if neither a topic nor an owner is configured,
-   * because another application may then relay the event.
+   * The reservation for a new row. An event has none if neither a topic nor an owner is configured,
+   * because another application may then relay it.
    */
-  public String reservation() {
-    return reservation;
+  String reservationOf(WaitingEvent row) {
+    return MessagePayload.isMessage(row.payload()) ? messageReservation : reservation;
+  }
+
+  /** What an SQL or JPQL condition needs to leave out the events that wait for a topic. */
+  String andHasRoute(String alias) {
+    return hasTopic ? "" : " AND " + alias + ".destination IS NOT NULL";
   }
 
   /** The SQL or JPQL condition that this application may send an event, given its claim column. */
@@ -108,11 +145,17 @@ public class EventOwner {
             Collectors.joining("", "(" + column + " IS NULL OR " + column + " NOT LIKE '@%'", ")"));
   }
 
-  /** Whether this application may send an event with this value of {@code claimed_by}. */
-  boolean mayClaim(String claimedBy) {
-    return !isReserved(claimedBy)
+  /** Whether this application may and can send the row, given its {@code claimed_by}. */
+  boolean mayClaim(WaitingEvent row, String claimedBy) {
+    return (hasTopic || row.destination().isPresent())
+        && (!isReserved(claimedBy) || isOwn(claimedBy));
+  }
+
+  private boolean isOwn(String reserved) {
+    return reserved.equals(reservation)
+        || reserved.equals(messageReservation)
         || patterns.stream()
-            .anyMatch(like -> claimedBy.matches(like.replace('_', '.').replace("%", ".*")));
+            .anyMatch(like -> reserved.matches(like.replace('_', '.').replace("%", ".*")));
   }
 
   private static boolean isReserved(String claimedBy) {
@@ -125,9 +168,11 @@ public class EventOwner {
       return relayId;
     }
     String reserved = claimedBy.substring(0, RESERVATION_LENGTH);
-    if (!reserved.equals(reservation) && !hasWarned.getAndSet(true)) {
+    if (!reserved.equals(reservation)
+        && !reserved.equals(messageReservation)
+        && !hasWarned.getAndSet(true)) {
       LOG.warn(
-          "This application sends events that were appended under another topic, application name or owner. That is right after a renaming. If they are another application's, give each its own "
+          "This application sends events that were appended under another topic, connection factory, application name or owner. That is right after a renaming. If they are another application's, give each its own "
               + SETTING);
     }
     return reserved + token(relayId);

@@ -79,7 +79,7 @@ final class OutboxBacklog {
    */
   List<Object[]> events(String after, int limit) {
     if (!database.sortsBeforeLimit()) {
-      String from = FROM_ALL_STREAMS.formatted(application.ownershipCondition("head.claimedBy"));
+      String from = FROM_ALL_STREAMS.formatted(isSendable("head.claimedBy"));
       return entityManager
           .createQuery(SELECT_EVENTS + from, Object[].class)
           .setParameter("after", after)
@@ -87,7 +87,7 @@ final class OutboxBacklog {
           .getResultList();
     }
     List<Object[]> rows = new ArrayList<>();
-    for (Head head : heads("head.id > ? AND " + isOwnHead(), after, limit)) {
+    for (Head head : heads("head.id > ? AND " + isSendable("head.claimed_by"), after, limit)) {
       if (rows.size() < limit) {
         rows.addAll(eventsFrom(head, limit - rows.size()));
       }
@@ -100,13 +100,15 @@ final class OutboxBacklog {
    * is old, that application is gone, and the relay warns of it.
    */
   Optional<String> firstHeadOfOthers(String before) {
-    return heads("head.id < ? AND NOT " + isOwnHead(), before, 1).stream()
+    return heads(
+            "head.id < ? AND NOT " + application.ownershipCondition("head.claimed_by"), before, 1)
+        .stream()
         .map(Head::id)
         .findFirst();
   }
 
-  private String isOwnHead() {
-    return application.ownershipCondition("head.claimed_by");
+  private String isSendable(String claimColumn) {
+    return application.ownershipCondition(claimColumn) + application.andHasRoute("head");
   }
 
   private List<Head> heads(String condition, String id, int limit) {

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import org.justonce.messaging.WaitingEvent;
 import org.justonce.platform.Database;
 import org.justonce.sql.LayersUnit;
@@ -133,7 +134,7 @@ public class OutboxClaims {
     Set<String> ended = new HashSet<>();
     for (Object[] row : rows) {
       WaitingEvent event = (WaitingEvent) row[0];
-      if (!application.mayClaim((String) row[1])) {
+      if (!application.mayClaim(event, (String) row[1])) {
         ended.add(event.stream());
       } else if (!ended.contains(event.stream())) {
         streams.computeIfAbsent(event.stream(), any -> new ArrayList<>()).add(event);
@@ -174,12 +175,45 @@ public class OutboxClaims {
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   public void markSent(Collection<WaitingEvent> events) {
+    endWait(events, "");
+  }
+
+  /**
+   * As {@link #markSent}, together with the expired messages that were skipped among them. Both
+   * change at once, so that no row stops waiting before its predecessor.
+   */
+  @Transactional(Transactional.TxType.REQUIRES_NEW)
+  void markSentAndExpired(Collection<WaitingEvent> sent, Collection<WaitingEvent> expired) {
+    endWait(sent, "");
+    endWait(expired, ", dropped = 'EXPIRED'");
+  }
+
+  private void endWait(Collection<WaitingEvent> events, String more) {
     database.executeForEach(
-        """
-        UPDATE outbox SET sent_at = %s, claimed_by = NULL, claimed_until = NULL, parked_at = NULL
-        WHERE sent_at IS NULL"""
-            .formatted(database.now()),
+        "UPDATE outbox SET %s%s WHERE sent_at IS NULL".formatted(endOfWait(database), more),
         events.stream().map(WaitingEvent::id).sorted().toList());
+  }
+
+  /** The SQL assignments after which a row no longer waits, and its successor may be sent. */
+  public static String endOfWait(Database database) {
+    return "sent_at = %s, claimed_by = NULL, claimed_until = NULL, parked_at = NULL"
+        .formatted(database.now());
+  }
+
+  /**
+   * Counts a failed attempt of each event, and keeps its reason for operators.
+   *
+   * <p>Transaction: a new one.
+   *
+   * @param reasonsById each of up to 1,024 characters
+   */
+  @Transactional(Transactional.TxType.REQUIRES_NEW)
+  void recordFailures(SortedMap<String, String> reasonsById) {
+    database.executeBatch(
+        "UPDATE outbox SET attempts = COALESCE(attempts, 0) + 1, last_error = ? WHERE id = ?",
+        reasonsById.entrySet().stream()
+            .map(failure -> new Object[] {failure.getValue(), failure.getKey()})
+            .toList());
   }
 
   /**

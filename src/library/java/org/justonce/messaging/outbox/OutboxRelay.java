@@ -1,6 +1,7 @@
 package org.justonce.messaging.outbox;
 
 import jakarta.annotation.PostConstruct;
+import jakarta.annotation.Resource;
 import jakarta.ejb.ConcurrencyManagement;
 import jakarta.ejb.ConcurrencyManagementType;
 import jakarta.ejb.DependsOn;
@@ -8,6 +9,7 @@ import jakarta.ejb.Singleton;
 import jakarta.ejb.Startup;
 import jakarta.ejb.TransactionManagement;
 import jakarta.ejb.TransactionManagementType;
+import jakarta.enterprise.concurrent.ContextService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -17,6 +19,7 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.background.PeriodicWork;
 import org.justonce.messaging.jms.Destinations;
 import org.justonce.messaging.jms.TransactedSender;
+import org.justonce.messaging.maintenance.MessageEntities;
 import org.justonce.metrics.Figures;
 import org.justonce.platform.Database;
 import org.justonce.platform.Log;
@@ -24,8 +27,9 @@ import org.justonce.sql.Identifiers;
 import org.justonce.throttle.Pace;
 
 /**
- * Sends what waits in the outbox to its topic, on every node: soon after a commit on this node, and
- * at each interval what other nodes have left. Without a topic it does nothing.
+ * Sends what waits in the outbox, on every node: soon after a commit on this node, and at each
+ * interval what other nodes have left. Without a topic, events that name no destination wait.
+ * Without a connection factory too, it does nothing.
  *
  * <p>On the wire each event arrives at least once and those of one stream in their order. What is
  * sent again, because a relay was killed or paused between sending and marking, has the same
@@ -40,8 +44,12 @@ import org.justonce.throttle.Pace;
 public class OutboxRelay {
 
   private static final Log LOG = Log.of(OutboxRelay.class);
+  private static final String WORK = "Event relay";
   private static final Duration STRANDED_AFTER = Duration.ofMinutes(1);
 
+  @Resource private ContextService contexts;
+  @Inject private OutboxBroker broker;
+  @Inject private MessageEntities entities;
   @Inject private OutboxTable table;
   @Inject private PeriodicWork work;
 
@@ -65,13 +73,14 @@ public class OutboxRelay {
   private int batch;
 
   private Optional<String> topic;
+  private Runnable task;
   private volatile Relay relay;
   private Optional<String> stranded = Optional.empty();
 
   @PostConstruct
   void begin() {
     topic = Destinations.configured().topic();
-    if (topic.isEmpty()) {
+    if (topic.isEmpty() && !broker.isConfigured()) {
       return;
     }
     if (interval.toMillis() < 1 || claim.toSeconds() < 1 || batch < 1) {
@@ -83,13 +92,16 @@ public class OutboxRelay {
         "For how long events have come faster than this node sends them; 0 if they do not.",
         () -> pace.behind().toMillis() / 1000.0);
 
-    work.every(interval, "Event relay", this::relay, wakeUp.wakeUp());
+    work.every(interval, WORK, this::relayAsATask, wakeUp.wakeUp());
     if (table.mayBeShared()) {
       work.every(STRANDED_AFTER, "Search for stranded events", this::reportStranded);
     }
   }
 
   private void reportStranded() {
+    if (relay == null) {
+      return;
+    }
     Optional<String> first =
         claims.firstOfOthers(Identifiers.before(Instant.now().minus(STRANDED_AFTER)));
     if (first.isPresent() && !first.equals(stranded)) {
@@ -108,15 +120,35 @@ public class OutboxRelay {
     return topic.map(any -> relay != null && relay.reachesBroker());
   }
 
+  /** Why this node's relay keeps failing, as when the broker is down; empty while it works. */
+  public Optional<String> failure() {
+    return Optional.ofNullable(work.failing().get(WORK));
+  }
+
+  /**
+   * Open Liberty gives a thread the same shareable connection until its task ends, even a dead one.
+   * So each run is a task of its own.
+   */
+  private void relayAsATask() {
+    if (task == null) {
+      task = contexts.contextualRunnable(this::relay);
+    }
+    task.run();
+  }
+
   private void relay() {
     if (relay == null) {
+      // An application may have a connection factory, but no outbox table.
+      if (topic.isEmpty() && !entities.areInUse()) {
+        return;
+      }
       relay =
           new Relay(
               Identifiers.next(),
               claims,
               database,
               TransactedSender.configured(),
-              topic.orElseThrow(),
+              topic,
               claim,
               batch,
               pace);

@@ -3,12 +3,17 @@ package org.justonce.messaging.outbox;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.justonce.dialect.OutageSigns;
 import org.justonce.dialect.StoreFailure;
 import org.justonce.log.CallContext;
 import org.justonce.messaging.WaitingEvent;
 import org.justonce.messaging.jms.TransactedSender;
 import org.justonce.platform.Database;
 import org.justonce.platform.Log;
+import org.justonce.sql.StoredInstant;
 import org.justonce.throttle.Pace;
 
 /** One relay of a node: claims streams of the outbox, sends them, and marks what was sent. */
@@ -35,7 +40,7 @@ final class Relay {
 
   private final Database database;
   private final TransactedSender sender;
-  private final String topic;
+  private final Optional<String> topic;
   private final Duration claim;
   private final int batch;
   private final Pace pace;
@@ -49,6 +54,7 @@ final class Relay {
 
   /**
    * @param owner 1 to 36 characters, unlike any other
+   * @param topic for the events that name no destination
    * @param claim how long no other relay sends what this one has claimed; whole seconds, 1 or more
    * @param batch events that are claimed at once, above 0
    * @param pace is told how late events are while more wait than are claimed at once
@@ -58,7 +64,7 @@ final class Relay {
       OutboxClaims claims,
       Database database,
       TransactedSender sender,
-      String topic,
+      Optional<String> topic,
       Duration claim,
       int batch,
       Pace pace) {
@@ -184,17 +190,29 @@ final class Relay {
     OutboxClaims.Claimed claimed = claim(from);
     pace.isWorking(claimed.seen() == batch ? claimed.late() : Duration.ZERO);
     if (!claimed.streams().isEmpty()) {
-      settle(send(claimed.streams(), deadline), claimed.seen() == batch);
+      ExpiredMessages expired = new ExpiredMessages(claimed.streams(), StoredInstant.now());
+      TransactedSender.Result<WaitingEvent> result = send(expired.streamsWithout(), deadline);
+      mark(result.sent(), expired.reachedBy(result.sent()));
+      settle(result, claimed.seen() == batch);
     }
     return claimed;
   }
 
-  /** Marks what was sent, and gives the rest back; what was refused rests if others may wait. */
-  private void settle(TransactedSender.Result<WaitingEvent> result, boolean mayOthersWait) {
-    if (!result.sent().isEmpty()) {
-      claims.markSent(result.sent());
-      sentInRun += result.sent().size();
+  private void mark(List<WaitingEvent> sent, List<WaitingEvent> expired) {
+    if (!expired.isEmpty()) {
+      claims.markSentAndExpired(sent, expired);
+      LOG.warn(
+          "Messages have expired in the outbox, and were not sent: %d, such as %s"
+              .formatted(expired.size(), expired.getFirst().id()));
+    } else if (!sent.isEmpty()) {
+      claims.markSent(sent);
     }
+    sentInRun += sent.size();
+  }
+
+  /** Gives back what was not sent; what was refused rests if others may wait. */
+  private void settle(TransactedSender.Result<WaitingEvent> result, boolean mayOthersWait) {
+    recordFailures(result);
     List<WaitingEvent> back = new ArrayList<>(result.left());
     List<WaitingEvent> refused =
         result.rejected().stream().map(TransactedSender.Rejection::item).toList();
@@ -213,12 +231,30 @@ final class Relay {
     }
   }
 
+  private void recordFailures(TransactedSender.Result<WaitingEvent> result) {
+    SortedMap<String, String> reasons = new TreeMap<>();
+    result.rejected().forEach(one -> reasons.put(one.item().id(), describe(one.reason())));
+    result
+        .failure()
+        .map(Relay::describe)
+        .ifPresent(reason -> result.left().forEach(head -> reasons.put(head.id(), reason)));
+    if (!reasons.isEmpty()) {
+      claims.recordFailures(reasons);
+    }
+  }
+
+  private static String describe(RuntimeException failure) {
+    String first = String.valueOf(failure.getMessage());
+    String cause = OutageSigns.describe(failure);
+    return Log.line(cause.contains(first) ? cause : first + " " + cause);
+  }
+
   private TransactedSender.Result<WaitingEvent> send(
       List<List<WaitingEvent>> streams, long deadline) {
     sendingEndsAt = deadline;
     isSending = true;
     try {
-      return sender.send(streams, event -> event.to(topic, event.id()), deadline);
+      return sender.send(streams, event -> event.to(topic.orElse(null), event.id()), deadline);
     } finally {
       isSending = false;
     }

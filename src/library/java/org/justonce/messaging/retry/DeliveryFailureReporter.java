@@ -2,12 +2,12 @@ package org.justonce.messaging.retry;
 
 import jakarta.jms.Message;
 import java.util.Optional;
+import org.justonce.commitwatch.CommitGuard;
 import org.justonce.log.CallContext;
 import org.justonce.messaging.DeliveryFailedException;
 import org.justonce.messaging.IdempotentReceiver;
 import org.justonce.messaging.MessageIdReusedException;
 import org.justonce.messaging.UnusableMessageException;
-import org.justonce.messaging.inbox.CommitGuard;
 import org.justonce.messaging.inbox.MessageOutcome;
 import org.justonce.messaging.incoming.MessageIdentity;
 import org.justonce.metrics.Outcomes;

@@ -27,5 +27,8 @@ abstract class KeysContracts {
   class LeaseRenewals extends SkippingLeaseContract {}
 
   @Nested
+  class Results extends OnceTest {}
+
+  @Nested
   class Purges extends RecordPurgeContract {}
 }

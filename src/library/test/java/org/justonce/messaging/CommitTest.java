@@ -13,10 +13,10 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.commitwatch.CommitGuard;
+import org.justonce.commitwatch.EffectTransaction;
 import org.justonce.fixture.FakeTransactionRegistry;
-import org.justonce.messaging.inbox.CommitGuard;
 import org.justonce.messaging.inbox.InboxStore;
-import org.justonce.messaging.inbox.InboxTransaction;
 
 /** Tests that the inbox and the receiver both throw unless their transaction commits. */
 @SuppressWarnings("ClassCanBeStatic") // JUnit runs inner classes only
@@ -25,7 +25,7 @@ class CommitTest {
   @Nested
   class OfTheInbox extends Contract {
     @Override
-    void deliver(InboxStore store, Runnable work, InboxTransaction container) {
+    void deliver(InboxStore store, Runnable work, EffectTransaction container) {
       new Inbox(store, container, transaction)
           .once(new Delivery("payments", "1", "{}"), work, work);
     }
@@ -34,7 +34,7 @@ class CommitTest {
   @Nested
   class OfTheReceiver extends Contract {
     @Override
-    void deliver(InboxStore store, Runnable work, InboxTransaction container) throws Throwable {
+    void deliver(InboxStore store, Runnable work, EffectTransaction container) throws Throwable {
       IdempotentReceiver receiver =
           new TestedReceiver(store, container, Optional.of(Duration.ZERO), transaction);
       try {
@@ -50,14 +50,14 @@ class CommitTest {
     final FakeTransactionRegistry transaction = new FakeTransactionRegistry();
 
     /** Runs the work as the effect, or for a duplicate, and throws what made the delivery fail. */
-    abstract void deliver(InboxStore store, Runnable work, InboxTransaction container)
+    abstract void deliver(InboxStore store, Runnable work, EffectTransaction container)
         throws Throwable;
 
     private void deliverEndingWith(int outcome, Runnable work) throws Throwable {
       deliver(
           new FakeInboxStore(),
           work,
-          new InboxTransaction() {
+          new EffectTransaction() {
             @Override
             public void runAndCommit(CommitGuard guard, Runnable inTransaction) {
               super.runAndCommit(guard, inTransaction);
@@ -93,7 +93,8 @@ class CommitTest {
             }
           };
 
-      assertThatThrownBy(() -> deliver(store, transaction::setRollbackOnly, new InboxTransaction()))
+      assertThatThrownBy(
+              () -> deliver(store, transaction::setRollbackOnly, new EffectTransaction()))
           .isInstanceOf(RollbackException.class);
     }
 
@@ -108,7 +109,7 @@ class CommitTest {
             }
           };
 
-      assertThatThrownBy(() -> deliver(store, () -> {}, new InboxTransaction())).isSameAs(gone);
+      assertThatThrownBy(() -> deliver(store, () -> {}, new EffectTransaction())).isSameAs(gone);
       assertThat(transaction.getRollbackOnly()).isTrue();
     }
 

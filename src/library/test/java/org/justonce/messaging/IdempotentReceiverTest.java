@@ -18,10 +18,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.justonce.commitwatch.EffectTransaction;
 import org.justonce.fixture.LoggedLines;
 import org.justonce.fixture.Proxies;
 import org.justonce.messaging.inbox.InboxStore;
-import org.justonce.messaging.inbox.InboxTransaction;
 import org.justonce.messaging.retry.StoreOutage;
 
 /** Tests message delivery while the database is reachable but rejects statements. */
@@ -51,7 +51,7 @@ class IdempotentReceiverTest {
             TransactionSynchronizationRegistry.class,
             (proxy, method, arguments) ->
                 method.getName().equals("getTransactionStatus") ? Status.STATUS_ACTIVE : null);
-    return new TestedReceiver(inbox, new InboxTransaction(), maxOutageWait, alwaysActive);
+    return new TestedReceiver(inbox, new EffectTransaction(), maxOutageWait, alwaysActive);
   }
 
   private static RuntimeException permissionError(String table) {

@@ -19,6 +19,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.justonce.commitwatch.EffectTransaction;
 import org.justonce.dialect.PurgeRule;
 import org.justonce.dialect.PurgedBatch;
 import org.justonce.fixture.FakeTransactionRegistry;
@@ -27,7 +28,6 @@ import org.justonce.fixture.Product;
 import org.justonce.fixture.Rivals;
 import org.justonce.fixture.TestDatabase;
 import org.justonce.messaging.inbox.InboxStore;
-import org.justonce.messaging.inbox.InboxTransaction;
 import org.justonce.messaging.maintenance.MessagePurge;
 import org.justonce.platform.Database;
 import org.justonce.sql.Purge;
@@ -307,7 +307,7 @@ class InboxTest {
   }
 
   private static Inbox inbox(EntityManager em) {
-    return new Inbox(new InboxStore(em), new InboxTransaction(), new FakeTransactionRegistry());
+    return new Inbox(new InboxStore(em), new EffectTransaction(), new FakeTransactionRegistry());
   }
 
   private String effect(EntityManager em) {

@@ -25,5 +25,8 @@ abstract class MessagesContracts {
   class Events extends OutboxEventsTest {}
 
   @Nested
+  class Order extends OrderedMessagesTest {}
+
+  @Nested
   class Owners extends EventOwnerTest {}
 }

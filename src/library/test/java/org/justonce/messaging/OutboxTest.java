@@ -9,6 +9,7 @@ import jakarta.json.JsonValue;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -74,6 +75,21 @@ class OutboxTest {
     assertThatIllegalArgumentException()
         .isThrownBy(
             () -> commit(() -> outbox.appendTo("queue:" + broken, stream, 1, "a", NOW, NO_DATA)));
+  }
+
+  @Test
+  void aStreamOrTypeThatIsTooLongAndARepeatedNumberAreRejectedAtTheCall() {
+    commit(() -> outbox.append(stream, 1, "a".repeat(64), NOW, NO_DATA));
+    Map.<String, Runnable>of(
+            "64 characters, unlike ss", () -> outbox.append("s".repeat(65), 1, "a", NOW, NO_DATA),
+            "64 characters, unlike tt",
+                () -> outbox.append(stream, 2, "t".repeat(65), NOW, NO_DATA),
+            "the number 1", () -> outbox.append(stream, 1, "a", NOW, NO_DATA))
+        .forEach(
+            (reason, append) ->
+                assertThatIllegalArgumentException()
+                    .isThrownBy(() -> commit(append))
+                    .withMessageContaining(reason));
   }
 
   @Test

@@ -1,11 +1,17 @@
 package org.justonce.messaging;
 
 import jakarta.persistence.EntityManager;
+import org.justonce.commitwatch.EffectTransaction;
+import org.justonce.fixture.FakeTransactionRegistry;
 import org.justonce.fixture.Transactions;
 import org.justonce.messaging.inbox.InboxStore;
-import org.justonce.messaging.inbox.InboxTransaction;
+import org.justonce.messaging.jms.OutgoingMessage;
 import org.justonce.messaging.outbox.EventOwner;
+import org.justonce.messaging.outbox.OutboxBroker;
+import org.justonce.messaging.outbox.OutboxStore;
+import org.justonce.messaging.outbox.OutboxTable;
 import org.justonce.messaging.outbox.RelayWakeUp;
+import org.justonce.platform.Database;
 import org.justonce.sql.StoredInstant;
 
 /** Creates an outbox and an inbox for database tests that run without a server. */
@@ -15,14 +21,27 @@ public final class TestedMessaging {
 
   /** An outbox whose events stay in the table, because nothing sends them to a broker. */
   public static Outbox outbox(Transactions transactions) {
+    return outbox(transactions, new EventOwner());
+  }
+
+  /** As {@link #outbox(Transactions)}, of the given application. */
+  public static Outbox outbox(Transactions transactions, EventOwner owner) {
     return new Outbox(
-        transactions.entityManager, new RelayWakeUp(transactions.registry), new EventOwner());
+        new OutboxStore(
+            transactions.database,
+            new RelayWakeUp(transactions.registry),
+            owner,
+            new OutboxTable()),
+        new OutboxBroker() {
+          @Override
+          public void requireRouteFor(OutgoingMessage message) {}
+        });
   }
 
   /** An inbox that joins its caller's transaction. */
   public static Inbox inbox(Transactions transactions) {
     return new Inbox(
-        new InboxStore(transactions.entityManager), new InboxTransaction(), transactions.registry);
+        new InboxStore(transactions.entityManager), new EffectTransaction(), transactions.registry);
   }
 
   public static OutboxEvents events(EntityManager entityManager) {
@@ -33,9 +52,11 @@ public final class TestedMessaging {
     return new EventParking(entityManager);
   }
 
-  /** A row of the outbox, reserved for an application unless {@code reservation} is null. */
-  public static OutboxEvent row(String id, String stream, int sequence, String reservation) {
-    return new OutboxEvent(
-        id, stream, sequence, "test", "{}", null, StoredInstant.now(), reservation);
+  /** Inserts an event with this id, as the given application does. */
+  public static void append(
+      EntityManager entityManager, EventOwner owner, String id, String stream, int sequence) {
+    RelayWakeUp relay = new RelayWakeUp(new FakeTransactionRegistry());
+    new OutboxStore(new Database(entityManager), relay, owner, new OutboxTable())
+        .insert(new WaitingEvent(id, stream, sequence, "test", "{}", null, StoredInstant.now()));
   }
 }

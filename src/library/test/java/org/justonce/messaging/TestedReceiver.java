@@ -9,8 +9,8 @@ import java.util.Optional;
 import org.apache.activemq.artemis.core.client.impl.ClientMessageImpl;
 import org.apache.activemq.artemis.jms.client.ActiveMQMessage;
 import org.apache.activemq.artemis.jms.client.ActiveMQTextMessage;
+import org.justonce.commitwatch.EffectTransaction;
 import org.justonce.messaging.inbox.InboxStore;
-import org.justonce.messaging.inbox.InboxTransaction;
 import org.justonce.messaging.incoming.ConsumerBulkhead;
 import org.justonce.messaging.retry.DiscardedFailures;
 import org.justonce.messaging.retry.StoreOutage;
@@ -23,7 +23,7 @@ class TestedReceiver extends IdempotentReceiver {
 
   TestedReceiver(
       InboxStore inbox,
-      InboxTransaction transaction,
+      EffectTransaction transaction,
       Optional<Duration> maxOutageWait,
       TransactionSynchronizationRegistry registry) {
     super(

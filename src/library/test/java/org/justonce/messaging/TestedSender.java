@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
+import org.justonce.messaging.jms.Address;
 import org.justonce.messaging.jms.OutgoingMessage;
 import org.justonce.messaging.jms.TransactedSender;
 
@@ -23,7 +24,7 @@ public final class TestedSender {
 
   /** The event as {@link Outbox#appendTo} stores it. */
   public static WaitingEvent boundFor(String destination, WaitingEvent event) {
-    return event.boundFor(destination);
+    return event.boundFor(Address.parse(destination));
   }
 
   /** Sends as this user of the Artemis at this address. */

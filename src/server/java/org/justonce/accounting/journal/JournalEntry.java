@@ -9,8 +9,8 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Objects;
 import org.justonce.business.BusinessTime;
-import org.justonce.node.json.NullableText;
 import org.justonce.sql.StoredInstant;
+import org.justonce.text.NullableText;
 
 /**
  * A posted entry of the journal. It has either an amount or a write-off, so that the amounts of any

@@ -6,7 +6,8 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.justonce.accounting.report.ReportPeriod;
 import org.justonce.business.TenantScope;
-import org.justonce.node.paging.QueryParameter;
+import org.justonce.node.paging.TimeParameter;
+import org.justonce.paging.QueryParameter;
 
 /**
  * Selects journal entries. A null field selects all.
@@ -57,13 +58,13 @@ public record JournalSelection(
    * @throws org.justonce.platform.ProblemException 400 {@code invalid-parameter}
    */
   public static JournalSelection read(UnaryOperator<String> parameters, TenantScope tenant) {
-    Function<String, LocalDate> day = name -> QueryParameter.day(name, parameters.apply(name));
+    Function<String, LocalDate> day = name -> TimeParameter.day(name, parameters.apply(name));
     LocalDate firstOfPeriod =
         day.apply("valueFrom") == null && day.apply("valueTo") == null
             ? ReportPeriod.read(parameters.apply("from"), parameters.apply("to"), tenant).from()
             : day.apply("from");
-    QueryParameter.requireInOrder("from", day.apply("from"), "to", day.apply("to"));
-    QueryParameter.requireInOrder(
+    TimeParameter.requireInOrder("from", day.apply("from"), "to", day.apply("to"));
+    TimeParameter.requireInOrder(
         "valueFrom", day.apply("valueFrom"), "valueTo", day.apply("valueTo"));
     JournalCursor after = QueryParameter.cursor(parameters.apply("after"), JournalCursor::decode);
     Boolean isAllocated = QueryParameter.truth("allocated", parameters.apply("allocated"));

@@ -11,7 +11,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.justonce.node.json.NullableText;
+import org.justonce.text.NullableText;
 
 /**
  * A row of the daily report: the sums of one day, provider and currency, or a total of rows.

@@ -3,8 +3,8 @@ package org.justonce.accounting.report;
 import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonObject;
-import org.justonce.node.json.NullableText;
 import org.justonce.payment.receipt.OrderBalance;
+import org.justonce.text.NullableText;
 
 /** Money that an operator should review, found by the money check. Each id may be null. */
 public record MoneyFinding(

@@ -5,8 +5,8 @@ import static org.justonce.text.SharedJson.JSON;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import java.time.Instant;
-import org.justonce.node.json.NullableText;
 import org.justonce.node.paging.ListCursor;
+import org.justonce.text.NullableText;
 
 /**
  * A payment, refund or dispute in the daily report. The payment's reference, the amount and the

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.justonce.business.BusinessTime;
 import org.justonce.business.TenantScope;
-import org.justonce.node.paging.QueryParameter;
+import org.justonce.node.paging.TimeParameter;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.ProblemException;
 
@@ -22,8 +22,8 @@ public record ReportPeriod(LocalDate from, LocalDate to, TenantScope tenant) {
    * @throws ProblemException 400 {@code invalid-parameter}, also for more than 366 days
    */
   public static ReportPeriod read(String from, String to, TenantScope tenant) {
-    LocalDate first = QueryParameter.day("from", from);
-    LocalDate last = QueryParameter.day("to", to);
+    LocalDate first = TimeParameter.day("from", from);
+    LocalDate last = TimeParameter.day("to", to);
     if (last == null) {
       last = BusinessTime.today();
     }

@@ -12,8 +12,8 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.justonce.admin.AuditEntry;
 import org.justonce.admin.AuditLog;
-import org.justonce.node.paging.PageRequest;
-import org.justonce.node.paging.QueryParameter;
+import org.justonce.paging.PageRequest;
+import org.justonce.paging.QueryParameter;
 import org.justonce.security.Roles;
 
 /** What operators have done, to be read only. */

@@ -16,20 +16,18 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.justonce.admin.AuditedRedrives;
 import org.justonce.admin.ConsumedQueues;
+import org.justonce.admin.EventOrderId;
 import org.justonce.admin.Reason;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.library.DelegatingResource;
-import org.justonce.messaging.ConsumedQueue;
-import org.justonce.messaging.DeadLetterId;
 import org.justonce.messaging.DeadLetters;
-import org.justonce.messaging.MessagingProblem;
 import org.justonce.messaging.Redrive;
-import org.justonce.node.paging.PageLimit;
-import org.justonce.node.paging.PageRequest;
-import org.justonce.node.paging.QueryParameter;
-import org.justonce.platform.Problem;
+import org.justonce.operations.DeadLetterResponses;
+import org.justonce.paging.PageLimit;
+import org.justonce.paging.PageRequest;
 import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
+import org.justonce.text.NullableText;
 
 /**
  * The dead letters of one destination, by default the queue of payment results: list, read, send
@@ -58,26 +56,14 @@ public class AdminDeadLetterResource {
       @QueryParam("queue") String queue,
       @QueryParam("messageId") String messageId,
       @BeanParam PageRequest page) {
-    return page.respond(
-        limit ->
-            letters.list(
-                ConsumedQueues.named(queue),
-                QueryParameter.text("messageId", messageId),
-                page.after(DeadLetterId::decode),
-                limit),
-        DeadLetterView::json,
-        last -> last.message().id().encode());
+    return responses(queue).list(messageId, page);
   }
 
   /** 200 with the dead letter and more of its text; 404, 503. */
   @GET
   @Path("{id}")
   public Response read(@PathParam("id") String id, @QueryParam("queue") String queue) {
-    ConsumedQueue from = ConsumedQueues.named(queue);
-    return DeadLetterId.decode(id)
-        .flatMap(name -> letters.find(from, name))
-        .map(letter -> Response.ok(DeadLetterView.json(letter)).build())
-        .orElseGet(AdminDeadLetterResource::notFound);
+    return responses(queue).read(id);
   }
 
   /** 200 with what has become of it, also when it is no longer dead; 400, 404, 422, 503. */
@@ -87,21 +73,9 @@ public class AdminDeadLetterResource {
   public Response redrive(
       @PathParam("id") String id, @QueryParam("queue") String queue, byte[] body) {
     String reason = Reason.readOptional(body);
-    DeadLetterId name = DeadLetterId.decode(id).orElse(null);
-    if (name == null) {
-      return notFound();
-    }
-    Redrive outcome =
-        redrives.redrive(ConsumedQueues.named(queue), name, reason, CurrentCaller.name());
-    if (outcome == Redrive.UNKNOWN) {
-      return notFound();
-    }
-    return Response.ok(
-            JSON.createObjectBuilder()
-                .add("outcome", outcome.name())
-                .add("messageId", name.name())
-                .build())
-        .build();
+    DeadLetterResponses responses = responses(queue);
+    return responses.redrive(
+        id, letter -> redrives.redrive(responses.from(), letter, reason, CurrentCaller.name()));
   }
 
   /** 200 with how many were sent again, and whether there were more; 400, 422, 503. */
@@ -122,8 +96,11 @@ public class AdminDeadLetterResource {
         .build();
   }
 
-  private static Response notFound() {
-    return Problem.of(MessagingProblem.DEAD_LETTER_NOT_FOUND, "No dead letter has this id.")
-        .toResponse();
+  private DeadLetterResponses responses(String queue) {
+    return new DeadLetterResponses(
+        letters,
+        ConsumedQueues.named(queue),
+        (letter, json) ->
+            json.add("orderId", NullableText.of(EventOrderId.extract(letter.message().text()))));
   }
 }

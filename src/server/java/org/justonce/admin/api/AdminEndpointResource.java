@@ -22,7 +22,7 @@ import org.justonce.endpoint.PageQuery;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.library.DelegatingResource;
 import org.justonce.node.json.RequestDocument;
-import org.justonce.node.paging.QueryParameter;
+import org.justonce.paging.QueryParameter;
 import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
 

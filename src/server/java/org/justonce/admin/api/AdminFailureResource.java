@@ -17,11 +17,12 @@ import org.justonce.messaging.FailedMessage;
 import org.justonce.messaging.MessageCursor;
 import org.justonce.messaging.MessageFilter;
 import org.justonce.messaging.MessageQueries;
-import org.justonce.node.json.NullableText;
-import org.justonce.node.paging.PageRequest;
-import org.justonce.node.paging.QueryParameter;
+import org.justonce.node.paging.TimeParameter;
 import org.justonce.node.paging.TimeRange;
+import org.justonce.paging.PageRequest;
+import org.justonce.paging.QueryParameter;
 import org.justonce.security.Roles;
+import org.justonce.text.NullableText;
 
 /** Why messages and callbacks have failed that have not taken effect since, to be read only. */
 @Path("/v1/admin/message-failures")
@@ -40,7 +41,7 @@ public class AdminFailureResource {
       @QueryParam("failedAfter") String failedAfter,
       @QueryParam("failedBefore") String failedBefore,
       @BeanParam PageRequest page) {
-    TimeRange period = QueryParameter.between("failed", failedAfter, failedBefore);
+    TimeRange period = TimeParameter.between("failed", failedAfter, failedBefore);
     MessageFilter filter =
         new MessageFilter(
             QueryParameter.text("consumer", consumer),

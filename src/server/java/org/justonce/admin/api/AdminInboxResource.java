@@ -17,9 +17,10 @@ import org.justonce.messaging.MessageCursor;
 import org.justonce.messaging.MessageFilter;
 import org.justonce.messaging.MessageQueries;
 import org.justonce.messaging.TakenMessage;
-import org.justonce.node.paging.PageRequest;
-import org.justonce.node.paging.QueryParameter;
+import org.justonce.node.paging.TimeParameter;
 import org.justonce.node.paging.TimeRange;
+import org.justonce.paging.PageRequest;
+import org.justonce.paging.QueryParameter;
 import org.justonce.security.Roles;
 
 /** The messages and callbacks that have taken effect, to be read only. */
@@ -39,7 +40,7 @@ public class AdminInboxResource {
       @QueryParam("receivedAfter") String receivedAfter,
       @QueryParam("receivedBefore") String receivedBefore,
       @BeanParam PageRequest page) {
-    TimeRange period = QueryParameter.between("received", receivedAfter, receivedBefore);
+    TimeRange period = TimeParameter.between("received", receivedAfter, receivedBefore);
     MessageFilter filter =
         new MessageFilter(
             QueryParameter.text("consumer", consumer),

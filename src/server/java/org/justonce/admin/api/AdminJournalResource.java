@@ -27,11 +27,11 @@ import org.justonce.admin.JournalExport;
 import org.justonce.business.BusinessTime;
 import org.justonce.node.http.FileResponse;
 import org.justonce.node.http.PreferredLanguage;
-import org.justonce.node.json.NullableText;
-import org.justonce.node.paging.PageLimit;
-import org.justonce.node.paging.PageResponse;
+import org.justonce.paging.PageLimit;
+import org.justonce.paging.PageResponse;
 import org.justonce.security.Roles;
 import org.justonce.spreadsheet.TableFormat;
+import org.justonce.text.NullableText;
 
 /** Serves the journal to accounting systems. Errors: 400, 409 for a lost cursor, 503. */
 @Path("/v1/admin/journal")

@@ -31,8 +31,9 @@ import org.justonce.business.TenantScope;
 import org.justonce.node.http.FileResponse;
 import org.justonce.node.http.PreferredLanguage;
 import org.justonce.node.paging.ListCursor;
-import org.justonce.node.paging.PageRequest;
-import org.justonce.node.paging.QueryParameter;
+import org.justonce.node.paging.TimeParameter;
+import org.justonce.paging.PageRequest;
+import org.justonce.paging.QueryParameter;
 import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
 import org.justonce.spreadsheet.TableFormat;
@@ -119,7 +120,7 @@ public class AdminMoneyResource {
       @QueryParam("currency") String currency,
       @QueryParam("tenant") String tenant,
       @BeanParam PageRequest page) {
-    LocalDate date = QueryParameter.day("day", day);
+    LocalDate date = TimeParameter.day("day", day);
     return page.respond(
         limit ->
             report.movementsOfDay(
@@ -145,7 +146,7 @@ public class AdminMoneyResource {
       @QueryParam("tenant") String tenant,
       @HeaderParam("Accept-Language") String languages)
       throws IOException {
-    LocalDate date = QueryParameter.day("day", day);
+    LocalDate date = TimeParameter.day("day", day);
     return FileResponse.of(
         exporter.exportMovements(
             new ReconciliationExport.MovementSelection(

@@ -31,8 +31,7 @@ import org.justonce.idempotency.Idempotent;
 import org.justonce.library.DelegatingResource;
 import org.justonce.node.json.RequestDocument;
 import org.justonce.node.paging.ListParameters;
-import org.justonce.node.paging.PageResponse;
-import org.justonce.node.paging.QueryParameter;
+import org.justonce.node.paging.TimeParameter;
 import org.justonce.order.ChangeResult;
 import org.justonce.order.OrderStatus;
 import org.justonce.order.OrderView;
@@ -47,6 +46,8 @@ import org.justonce.order.command.CapturePayment;
 import org.justonce.order.erasure.MetadataErasure;
 import org.justonce.order.query.OrderFilter;
 import org.justonce.order.query.OrderQueries;
+import org.justonce.paging.PageResponse;
+import org.justonce.paging.QueryParameter;
 import org.justonce.payment.Arrival;
 import org.justonce.payment.Decision;
 import org.justonce.payment.Door;
@@ -90,7 +91,7 @@ public class AdminOrderResource {
             uri.getQueryParameters(),
             CurrentCaller.tenantFilter(QueryParameter.text("tenant", tenant)),
             QueryParameter.text("providerRef", providerRef),
-            QueryParameter.between("created", createdAfter, createdBefore));
+            TimeParameter.between("created", createdAfter, createdBefore));
     ListParameters<OrderStatus> page = parameters.page();
     List<OrderView> found = orders.list(filter, page.after(), page.limit() + 1);
     return PageResponse.of(

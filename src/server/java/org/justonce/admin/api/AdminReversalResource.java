@@ -23,10 +23,10 @@ import org.justonce.inquiry.Backlogs;
 import org.justonce.inquiry.UnassignedReversal;
 import org.justonce.library.DelegatingResource;
 import org.justonce.node.json.RequestDocument;
-import org.justonce.node.paging.PageLimit;
-import org.justonce.node.paging.PageResponse;
 import org.justonce.node.paging.Paging;
 import org.justonce.node.paging.Sort;
+import org.justonce.paging.PageLimit;
+import org.justonce.paging.PageResponse;
 import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
 

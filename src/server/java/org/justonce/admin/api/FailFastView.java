@@ -9,7 +9,7 @@ import org.justonce.admin.SetFailFast;
 import org.justonce.idempotency.FailFastCause;
 import org.justonce.idempotency.FailFastSetting;
 import org.justonce.idempotency.FailFastSwitch;
-import org.justonce.node.json.NullableText;
+import org.justonce.text.NullableText;
 
 /** The fail-fast switch as the API shows it: what was set on all nodes, and what this node does. */
 final class FailFastView {

@@ -2,7 +2,7 @@ package org.justonce.admin.api;
 
 import jakarta.ws.rs.QueryParam;
 import org.justonce.accounting.journal.JournalSelection;
-import org.justonce.node.paging.QueryParameter;
+import org.justonce.paging.QueryParameter;
 import org.justonce.security.CurrentCaller;
 
 /** The query parameters that select journal entries. The container fills them from the request. */

@@ -3,8 +3,9 @@ package org.justonce.admin.api;
 import java.util.List;
 import org.justonce.idempotency.administration.RecordFilter;
 import org.justonce.idempotency.administration.StoredRecord;
-import org.justonce.node.paging.QueryParameter;
+import org.justonce.node.paging.TimeParameter;
 import org.justonce.node.paging.TimeRange;
+import org.justonce.paging.QueryParameter;
 import org.justonce.security.KeyScopes;
 
 /** The query parameters of the list of records; each may be null. */
@@ -21,7 +22,7 @@ public record RecordSearch(
     String ofTenant = QueryParameter.text("tenant", tenant);
     String ofKey = QueryParameter.text("key", key);
     List<String> tenants = ofTenant == null ? null : List.of(ofTenant);
-    TimeRange period = QueryParameter.between("created", createdAfter, createdBefore);
+    TimeRange period = TimeParameter.between("created", createdAfter, createdBefore);
     return new RecordFilter(
         tenants == null && ofKey != null ? scopes.all() : tenants,
         ofKey,

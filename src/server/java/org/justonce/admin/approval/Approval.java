@@ -5,10 +5,10 @@ import static org.justonce.text.SharedJson.JSON;
 import jakarta.json.JsonObject;
 import java.time.Instant;
 import java.util.List;
-import org.justonce.node.json.NullableText;
 import org.justonce.node.paging.ListCursor;
 import org.justonce.order.plan.OrderEffect;
 import org.justonce.security.ApiClient;
+import org.justonce.text.NullableText;
 
 /**
  * An operator's request for a second person's approval, and the decision on it.

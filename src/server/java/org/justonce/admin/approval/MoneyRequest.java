@@ -14,7 +14,6 @@ import org.justonce.admin.ResolvePayment;
 import org.justonce.correction.Correction;
 import org.justonce.correction.FoundData;
 import org.justonce.correction.PaymentShare;
-import org.justonce.node.json.NullableText;
 import org.justonce.node.json.RequestDocument;
 import org.justonce.order.command.CapturePayment;
 import org.justonce.order.command.PlaceOrder;
@@ -30,6 +29,7 @@ import org.justonce.refund.RefundRecord;
 import org.justonce.security.AuditAction;
 import org.justonce.security.AuditedMoney.Outcome;
 import org.justonce.sql.Identifiers;
+import org.justonce.text.NullableText;
 
 /**
  * An operator's command in the form in which it is stored until it is approved.

@@ -21,7 +21,7 @@ import org.justonce.messaging.ConsumedQueue;
 import org.justonce.messaging.DeadLetter;
 import org.justonce.messaging.DeadLetterId;
 import org.justonce.messaging.DeadLetters;
-import org.justonce.node.paging.QueryParameter;
+import org.justonce.paging.QueryParameter;
 import org.justonce.sql.Identifiers;
 
 /** The console's list and detail pages of dead letters. */

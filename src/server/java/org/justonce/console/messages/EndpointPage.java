@@ -18,7 +18,7 @@ import org.justonce.endpoint.Attempt;
 import org.justonce.endpoint.Delivery;
 import org.justonce.endpoint.Endpoint;
 import org.justonce.endpoint.EndpointQueries;
-import org.justonce.node.paging.QueryParameter;
+import org.justonce.paging.QueryParameter;
 import org.justonce.platform.ProblemException;
 
 /** The console page that shows, enables or disables a webhook endpoint, with its deliveries. */

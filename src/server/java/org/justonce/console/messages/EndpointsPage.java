@@ -8,7 +8,7 @@ import org.justonce.console.page.PageParameters;
 import org.justonce.console.page.PagedList;
 import org.justonce.endpoint.Endpoint;
 import org.justonce.endpoint.EndpointQueries;
-import org.justonce.node.paging.QueryParameter;
+import org.justonce.paging.QueryParameter;
 
 /** The console's list of the webhook endpoints of all tenants. */
 @Named("endpoints")

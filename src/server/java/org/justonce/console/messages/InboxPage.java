@@ -11,8 +11,8 @@ import org.justonce.messaging.MessageCursor;
 import org.justonce.messaging.MessageFilter;
 import org.justonce.messaging.MessageQueries;
 import org.justonce.messaging.TakenMessage;
-import org.justonce.node.paging.QueryParameter;
 import org.justonce.node.paging.TimeRange;
+import org.justonce.paging.QueryParameter;
 
 /** The console's list of the inbox: messages that a consumer has processed ("taken"). */
 @Named("inbox")

@@ -14,7 +14,7 @@ import org.justonce.console.page.PageUrls;
 import org.justonce.messaging.FailedMessage;
 import org.justonce.messaging.MessageCursor;
 import org.justonce.messaging.MessageQueries;
-import org.justonce.node.paging.QueryParameter;
+import org.justonce.paging.QueryParameter;
 
 /** The console page that lists and acknowledges failed messages that are still unprocessed. */
 @Named("failures")

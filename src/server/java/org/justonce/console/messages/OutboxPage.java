@@ -3,10 +3,10 @@ package org.justonce.console.messages;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import org.justonce.admin.api.OutboxSearch;
 import org.justonce.business.BusinessTime;
 import org.justonce.business.TenantScope;
 import org.justonce.console.page.Labels;
@@ -15,7 +15,8 @@ import org.justonce.console.page.OrderNames;
 import org.justonce.console.page.PageParameters;
 import org.justonce.messaging.OutboxEvents;
 import org.justonce.messaging.StoredEvent;
-import org.justonce.node.paging.QueryParameter;
+import org.justonce.operations.OutboxSearch;
+import org.justonce.paging.QueryParameter;
 
 /** The console's list of outbox events. An event's "stream" is the id of its order. */
 @Named("outbox")
@@ -61,7 +62,9 @@ public class OutboxPage extends ListPage<StoredEvent> {
         new FileColumn<>(BusinessTime.withZoneName("Sent"), StoredEvent::sentAt));
   }
 
+  /** The server never discards an event, and none expires. */
   public StoredEvent.State[] getStates() {
-    return StoredEvent.State.values();
+    return EnumSet.range(StoredEvent.State.WAITING, StoredEvent.State.SENT)
+        .toArray(StoredEvent.State[]::new);
   }
 }

@@ -14,10 +14,11 @@ import org.justonce.business.BusinessTime;
 import org.justonce.business.TenantScope;
 import org.justonce.node.paging.ListCursor;
 import org.justonce.node.paging.Paging;
-import org.justonce.node.paging.QueryParameter;
 import org.justonce.node.paging.Sort;
+import org.justonce.node.paging.TimeParameter;
 import org.justonce.node.paging.TimeRange;
 import org.justonce.node.paging.TimeSlice;
+import org.justonce.paging.QueryParameter;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.ProblemException;
 import org.justonce.security.CurrentCaller;
@@ -75,7 +76,7 @@ public final class PageParameters {
   }
 
   public static LocalDate day(String name) {
-    return QueryParameter.day(name, text(name));
+    return TimeParameter.day(name, text(name));
   }
 
   /** Reads a decimal amount without a currency. */
@@ -110,7 +111,7 @@ public final class PageParameters {
     }
     TimeRange days = from == null && to == null ? lastHours() : TimeRange.ofDays(from, to);
     return days.intersect(
-        QueryParameter.between(prefix, text(prefix + "After"), text(prefix + "Before")));
+        TimeParameter.between(prefix, text(prefix + "After"), text(prefix + "Before")));
   }
 
   /**

@@ -12,8 +12,8 @@ import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.FormFields;
 import org.justonce.console.page.PageParameters;
 import org.justonce.console.page.PagedList;
-import org.justonce.node.paging.QueryParameter;
 import org.justonce.node.paging.TextCursor;
+import org.justonce.paging.QueryParameter;
 import org.justonce.platform.ProblemException;
 
 /** The console's list of products, with the form that creates one. */

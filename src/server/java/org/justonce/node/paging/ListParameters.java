@@ -1,5 +1,7 @@
 package org.justonce.node.paging;
 
+import org.justonce.paging.PageLimit;
+import org.justonce.paging.QueryParameter;
 import org.justonce.platform.ProblemException;
 
 /**

@@ -12,6 +12,7 @@ import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import org.justonce.dialect.SqlQuery;
 import org.justonce.node.json.Nfc;
+import org.justonce.paging.QueryParameter;
 import org.justonce.platform.Database;
 import org.justonce.platform.ProblemException;
 import org.justonce.sql.ListQuery;

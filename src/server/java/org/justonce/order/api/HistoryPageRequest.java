@@ -4,12 +4,12 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.Optional;
 import org.justonce.business.TenantScope;
-import org.justonce.node.paging.PageLimit;
-import org.justonce.node.paging.PageResponse;
-import org.justonce.node.paging.QueryParameter;
 import org.justonce.node.paging.TextCursor;
 import org.justonce.order.HistoryView;
 import org.justonce.order.query.OrderQueries;
+import org.justonce.paging.PageLimit;
+import org.justonce.paging.PageResponse;
+import org.justonce.paging.QueryParameter;
 import org.justonce.platform.ProblemException;
 import org.justonce.sql.Identifiers;
 

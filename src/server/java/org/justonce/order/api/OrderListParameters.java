@@ -8,10 +8,11 @@ import java.util.TreeMap;
 import org.justonce.business.TenantScope;
 import org.justonce.node.json.Nfc;
 import org.justonce.node.paging.ListParameters;
-import org.justonce.node.paging.QueryParameter;
+import org.justonce.node.paging.TimeParameter;
 import org.justonce.node.paging.TimeRange;
 import org.justonce.order.OrderStatus;
 import org.justonce.order.query.OrderFilter;
+import org.justonce.paging.QueryParameter;
 import org.justonce.platform.FieldError;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
@@ -69,7 +70,7 @@ public class OrderListParameters {
    */
   public OrderFilter filter(
       Map<String, List<String>> query, TenantScope tenant, String providerRef, TimeRange created) {
-    TimeRange period = created.intersect(QueryParameter.period(from, to));
+    TimeRange period = created.intersect(TimeParameter.period(from, to));
     return new OrderFilter(
         tenant,
         page().status(),

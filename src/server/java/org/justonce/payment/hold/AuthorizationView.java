@@ -6,8 +6,8 @@ import jakarta.json.JsonNumber;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import java.time.Instant;
-import org.justonce.node.json.NullableText;
 import org.justonce.node.json.StoredJson;
+import org.justonce.text.NullableText;
 
 /**
  * A card authorization hold, as the API and order events show it.

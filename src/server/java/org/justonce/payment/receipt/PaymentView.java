@@ -9,11 +9,11 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
-import org.justonce.node.json.NullableText;
 import org.justonce.node.paging.ListCursor;
 import org.justonce.node.paging.Sort;
 import org.justonce.payment.Door;
 import org.justonce.payment.ResolutionAction;
+import org.justonce.text.NullableText;
 
 /**
  * A payment as the admin API and the console show it. Reference, amount and currency are null if

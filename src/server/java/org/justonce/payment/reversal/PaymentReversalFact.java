@@ -9,10 +9,10 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.Optional;
 import org.justonce.node.json.Nfc;
-import org.justonce.node.json.NullableText;
 import org.justonce.node.json.RequestDocument;
 import org.justonce.payment.PaymentFact;
 import org.justonce.sql.Identifiers;
+import org.justonce.text.NullableText;
 import org.justonce.text.StoredText;
 
 /**

@@ -4,7 +4,7 @@ import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.json.JsonObject;
 import java.time.Instant;
-import org.justonce.node.json.NullableText;
+import org.justonce.text.NullableText;
 
 /**
  * An attempt to pay an order at a provider, as the admin API and the console show it.

@@ -11,7 +11,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
-import org.justonce.node.json.NullableText;
 import org.justonce.node.json.RequestDocument;
 import org.justonce.node.json.TimestampField;
 import org.justonce.outbound.OutboundRequest;
@@ -28,6 +27,7 @@ import org.justonce.provider.ProviderRefund;
 import org.justonce.provider.ProviderSettings;
 import org.justonce.provider.ProviderStatusException;
 import org.justonce.provider.WebhookResult;
+import org.justonce.text.NullableText;
 
 /** Looks up and cancels payments, and lists refunds, through Justonce's own provider protocol. */
 record GenericLookups(ProviderSettings provider, ProviderHttp http) implements ProviderLookups {

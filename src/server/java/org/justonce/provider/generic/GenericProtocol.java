@@ -18,7 +18,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.justonce.log.CallContext;
 import org.justonce.node.LoopbackListeners;
-import org.justonce.node.json.NullableText;
 import org.justonce.outbound.OutboundRequest;
 import org.justonce.outbound.OutboundResponse;
 import org.justonce.provider.CheckoutRequest;
@@ -35,6 +34,7 @@ import org.justonce.provider.RejectedByProviderException;
 import org.justonce.provider.WebhookResult;
 import org.justonce.refund.RefundRequest;
 import org.justonce.sql.StoredInstant;
+import org.justonce.text.NullableText;
 
 /**
  * The adapter for Justonce's own (generic) protocol, which payment providers implement directly or

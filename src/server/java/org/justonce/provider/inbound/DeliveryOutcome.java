@@ -6,9 +6,9 @@ import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.util.Optional;
 import org.justonce.business.Refusal;
-import org.justonce.node.json.NullableText;
 import org.justonce.order.PaymentResult;
 import org.justonce.payment.receipt.Payment;
+import org.justonce.text.NullableText;
 
 /**
  * The result of processing one delivery of a provider's event.

@@ -37,6 +37,7 @@ import org.justonce.it.rig.BrokerUsers;
 import org.justonce.it.rig.ExampleBroker;
 import org.justonce.it.rig.ServerSetup;
 import org.justonce.messaging.TestedSender;
+import org.justonce.messaging.jms.Address;
 import org.justonce.messaging.jms.Destinations;
 import org.justonce.messaging.jms.OutgoingMessage;
 import org.justonce.setting.Setting;
@@ -229,7 +230,7 @@ class FailingReceiversTest {
         url,
         ServerSetup.BROKER_USER,
         ServerSetup.BROKER_PASSWORD,
-        List.of(new OutgoingMessage("answers.erp", false, "1", null, Map.of(), "{}")));
+        List.of(new OutgoingMessage(new Address(false, "answers.erp"), "1", Map.of(), "{}")));
 
     for (int attempt = 0; attempt < ROLLBACKS; attempt++) {
       assertThat(replies.receive(TIMEOUT_MS)).as("attempt %d", attempt + 1).isNotNull();

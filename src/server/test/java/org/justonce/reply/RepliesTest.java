@@ -184,7 +184,7 @@ class RepliesTest {
                 delivery.messageId()));
 
     assertThat(claim())
-        .extracting(reply -> reply.message().correlationId())
+        .extracting(reply -> reply.message().headers().correlationId())
         .containsExactly(correlationId);
   }
 

@@ -46,6 +46,10 @@ public class Mail {
   @Inject private Outbox outbox;
   @Inject private Scans scans;
 
+  public void handleNextBy(Consumer<Message> handler) {
+    nextMessageHandler.set(handler);
+  }
+
   /** Adds one item for each distinct message, and appends an outbox event for the item. */
   public void process(Message message) {
     Consumer<Message> handler = nextMessageHandler.getAndSet(null);

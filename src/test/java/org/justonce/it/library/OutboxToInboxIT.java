@@ -22,6 +22,7 @@ import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TicketsArchive;
 import org.justonce.messaging.TestedSender;
 import org.justonce.messaging.WaitingEvent;
+import org.justonce.messaging.jms.Address;
 import org.justonce.messaging.jms.OutgoingMessage;
 import org.justonce.text.Sha256;
 
@@ -75,7 +76,7 @@ class OutboxToInboxIT {
   }
 
   private static OutgoingMessage message(Map<String, ?> properties, String body) {
-    return new OutgoingMessage(QUEUE, false, unique(), null, properties, body);
+    return new OutgoingMessage(new Address(false, QUEUE), unique(), properties, body);
   }
 
   /** The event with this {@code messageId}, or with none if it is null. */

@@ -8,6 +8,7 @@ import java.util.UUID;
 import org.example.notes.WriterFilter;
 import org.example.stock.Item;
 import org.example.stock.jms.Mail;
+import org.example.stock.jms.Parcels;
 import org.example.stock.jms.Scan;
 import org.example.stock.jms.Scans;
 import org.example.stock.jms.Tracking;
@@ -113,7 +114,13 @@ final class StockArchive {
     return ShrinkWrap.create(WebArchive.class, name + ".war")
         .merge(NotesArchive.withLibrary())
         .addPackages(false, Item.class.getPackage(), Clerk.class.getPackage())
-        .addClasses(WriterFilter.Writer.class, Mail.class, Scan.class, Scans.class, Tracking.class)
+        .addClasses(
+            WriterFilter.Writer.class,
+            Mail.class,
+            Parcels.class,
+            Scan.class,
+            Scans.class,
+            Tracking.class)
         .addAsResource(new StringAsset(readResource("persistence.xml")), "META-INF/persistence.xml")
         .addAsResource(settings(name, settings), SETTINGS_FILE);
   }

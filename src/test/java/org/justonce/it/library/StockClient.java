@@ -43,6 +43,15 @@ record StockClient(AppServer server, Rows rows, String root) {
           "/effects/%s%s?first=%s&event=true".formatted(name, channel, firstItemId), script);
     }
 
+    /** Returns a POST to the servlet that adds an item to this shelf once. */
+    Call restock(String moreParameters) {
+      return new Call(
+          stock.server.http(),
+          stock.server.uri(stock.root + "/restock?shelf=" + name + moreParameters),
+          "POST",
+          HttpRequest.BodyPublishers.noBody());
+    }
+
     long eventCount() {
       return stock.rows.events(name, "item.stocked");
     }
@@ -109,7 +118,15 @@ record StockClient(AppServer server, Rows rows, String root) {
     }
   }
 
-  private Call call(String method, String path, String body) {
+  /** Calls the operators' resource; a POST gives a reason. */
+  Answer asOperator(String method, String path) {
+    return call(method, path, method.equals("POST") ? "{\"reason\":\"a test\"}" : "")
+        .header("Content-Type", "application/json")
+        .header("User", "operator")
+        .send();
+  }
+
+  Call call(String method, String path, String body) {
     return new Call(
         server.http(),
         server.uri(root + "/api" + path),

@@ -101,6 +101,48 @@ abstract class StockContract {
   }
 
   @Test
+  void aListenerGetsFromTheOutboxWhatItGetsFromADirectSend() {
+    String direct = defaultDeployment.post("/parcels/queue?direct=true", "tea").send().text();
+
+    assertThat(direct).startsWith("tea, Long 7, c-1, parcel, reply to ").endsWith("expires true");
+    assertThat(defaultDeployment.post("/parcels/queue", "tea").send().text()).isEqualTo(direct);
+  }
+
+  @Test
+  void aSubscriberOfALookedUpTopicGetsTheOutboxsBytes() {
+    assertThat(defaultDeployment.post("/parcels/topic", "AB").send().text()).isEqualTo("[65, 66]");
+  }
+
+  @Test
+  void aServletsEffectCommitsOnceWithItsResultAndOperatorsFindItsKey() {
+    StockClient.Shelf shelf = defaultDeployment.newShelf();
+    assertThat(shelf.restock("&fail=true").send().text()).isEqualTo("complaint");
+    assertThat(shelf.addedItemCount()).isZero();
+
+    String name = shelf.restock("").send().text();
+
+    assertThat(shelf.restock("").send().text()).isEqualTo(name);
+    assertThat(shelf.items()).hasSize(3).anyMatch(item -> item.startsWith(name + " "));
+    String search = "/ops/idempotency-records?tenant=once:restock&key=" + shelf.name();
+    String id = defaultDeployment.asOperator("GET", search).items().getFirst().getString("id");
+    defaultDeployment
+        .asOperator("POST", "/ops/idempotency-records/" + id + "/expiry")
+        .assertStatus(200);
+    assertThat(shelf.restock("").send().text()).isNotEqualTo(name);
+  }
+
+  @Test
+  void onlyOperatorsSeeTheOutbox() {
+    Call list = defaultDeployment.call("GET", "/ops/outbox-events", "");
+
+    assertThat(list.send().status()).isIn(401, 403);
+    assertThat(list.header("User", "clerk").send().status()).isEqualTo(403);
+    defaultDeployment.post("/parcels/topic", "AB").send();
+    assertThat(defaultDeployment.asOperator("GET", "/ops/outbox-events?type=message").items())
+        .anyMatch(message -> message.getString("destination").startsWith("topic:"));
+  }
+
+  @Test
   void anIdempotencyKeyDoesNotChangeTheResultOfShortScripts() {
     assertThat(
             new Differential(defaultDeployment, "items").differences(Differential.shortScripts()))

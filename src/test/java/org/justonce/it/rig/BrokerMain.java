@@ -20,7 +20,8 @@ import org.apache.activemq.artemis.spi.core.security.jaas.InVMLoginModule;
 
 /**
  * A broker of the version that is embedded, in a process of its own: as the documented {@code
- * broker.xml} says, but that it gives messages up soon, and has a queue of another application.
+ * broker.xml} says, but that it gives messages up soon, and has the queues of the example
+ * applications.
  */
 final class BrokerMain {
 
@@ -30,6 +31,7 @@ final class BrokerMain {
   static final String ATTEMPTS = "justonce.test.attempts";
 
   private static final String TICKETS = "tickets.refunds";
+  private static final String SHIPMENTS = "bookshop.shipments";
 
   private BrokerMain() {}
 
@@ -55,12 +57,10 @@ final class BrokerMain {
           .setRedeliveryDelay(100)
           .setRedeliveryMultiplier(1.0);
     }
-    configuration.addAddressConfiguration(
-        new CoreAddressConfiguration()
-            .setName(TICKETS)
-            .addRoutingType(RoutingType.ANYCAST)
-            .addQueueConfiguration(
-                QueueConfiguration.of(TICKETS).setRoutingType(RoutingType.ANYCAST)));
+    // As the library's manual says for ordered messages.
+    configuration
+        .getAddressSettings()
+        .put(SHIPMENTS, new AddressSettings().setMaxDeliveryAttempts(-1).setRedeliveryDelay(0));
     Role application =
         new Role(
             ServerSetup.BROKER_USER,
@@ -76,7 +76,15 @@ final class BrokerMain {
             false,
             false,
             false);
-    configuration.putSecurityRoles(TICKETS, Set.of(application));
+    for (String queue : List.of(TICKETS, SHIPMENTS)) {
+      configuration.addAddressConfiguration(
+          new CoreAddressConfiguration()
+              .setName(queue)
+              .addRoutingType(RoutingType.ANYCAST)
+              .addQueueConfiguration(
+                  QueueConfiguration.of(queue).setRoutingType(RoutingType.ANYCAST)));
+      configuration.putSecurityRoles(queue, Set.of(application));
+    }
     SecurityConfiguration users = new SecurityConfiguration();
     for (Map.Entry<String, String> user : BrokerUsers.ROLES.entrySet()) {
       users.addUser(user.getKey(), ServerSetup.BROKER_PASSWORD);

@@ -9,6 +9,7 @@ public final class FactoryProbe {
 
   /** Looks the topic of order events up through the connection factory with this JNDI name. */
   public static void probe(String factory) {
-    TransactedSender.on(Optional.of(factory), "_AMQ_DUPL_ID").probe("justonce.order-events", true);
+    TransactedSender.on(Optional.of(factory), "_AMQ_DUPL_ID")
+        .probe(Optional.of("justonce.order-events"), true);
   }
 }

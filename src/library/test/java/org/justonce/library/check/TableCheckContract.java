@@ -120,6 +120,35 @@ abstract class TableCheckContract {
   }
 
   @Test
+  void theShippedScriptUpgradesTheLastReleasesTablesWithTheirWaitingEvents(DataSource database)
+      throws IOException, SQLException {
+    runScript(database, "sql/library/%s-keys.sql");
+    runScript(database, "src/library/test/resources/tables-of-1.3.0/%s-messages.sql");
+    String insert =
+        "INSERT INTO outbox (id, stream, sequence, type, payload, created_at)"
+            + " VALUES ('%1$s', '%1$s', 1, 't', '%2$s', CURRENT_TIMESTAMP)";
+    run(
+        database,
+        List.of(
+            insert.formatted("e1", "{\"destination\":\"queue:billing\",\"id\":\"e1\"}"),
+            insert.formatted("e2", "{\"id\":\"e2\"}")));
+    assertThat(defects(database)).isNotEmpty();
+
+    runScript(database, "sql/library/%s-upgrade-to-2.0.sql");
+
+    assertThat(defects(database)).isEmpty();
+    JdbcInspector rows = new JdbcInspector(databaseKind(), database);
+    String waiting = "SELECT 1 FROM outbox WHERE sent_at IS NULL AND ";
+    assertThat(rows.hasRows(waiting + "id = 'e1' AND destination = 'queue:billing'")).isTrue();
+    assertThat(rows.hasRows(waiting + "id = 'e2' AND destination IS NULL")).isTrue();
+  }
+
+  private void runScript(DataSource database, String path) throws IOException, SQLException {
+    String script = Files.readString(Path.of(path.formatted(databaseKind())));
+    run(database, List.of(script.strip().split(";", 0)));
+  }
+
+  @Test
   void anEmptyDatabaseLacksEachTableUntilTheRemedyHasRun(DataSource database) throws SQLException {
     List<Defect> defects = defects(database);
     assertThat(defects)
@@ -186,6 +215,7 @@ abstract class TableCheckContract {
             "The table inbox lacks a unique key on (consumer, message_id).",
             "The column message_failure.reason is too narrow",
             "The column outbox.payload is too narrow",
+            "The column outbox.last_error is too narrow",
             "The table outbox lacks a unique key on (stream, sequence).");
     repair(database, defects);
     assertThat(defects(database)).isEmpty();

@@ -3,12 +3,15 @@ package org.justonce.messaging.incoming;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import jakarta.jms.Message;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.messaging.OutboxMessage;
 import org.justonce.messaging.TestedSender;
 import org.justonce.messaging.WaitingEvent;
+import org.justonce.testing.TestMessages;
 
 /** Tests the ids of the messages that an outbox sends, as a broker and an inbox read them. */
 class EventMessagesTest {
@@ -97,5 +100,14 @@ class EventMessagesTest {
     assertThat(List.of(0, 1, 2, 6, 7, Integer.MAX_VALUE))
         .map(count -> ReceivedEvent.backoff(count).toMillis())
         .containsExactly(100L, 100L, 200L, 3200L, 5000L, 5000L);
+  }
+
+  @Test
+  void aFailedMessageWithAnOrderKeyBacksOffLikeAnEvent() {
+    Message ordered = TestMessages.of(OutboxMessage.to("queue:a").text("a").orderedBy("7"));
+    long begin = System.nanoTime();
+    ReceivedEvent.backOff(ordered, 1);
+    assertThat(Duration.ofNanos(System.nanoTime() - begin))
+        .isGreaterThanOrEqualTo(ReceivedEvent.backoff(1));
   }
 }

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.activemq.artemis.api.core.SimpleString;
@@ -97,7 +98,8 @@ class StalledDiskTest {
     broker.subscribe("type = 'order.paid'");
     broker.stallJournal();
 
-    assertThatThrownBy(() -> sender(broker.shortTimeoutFactory(), true).probe(TOPIC, true))
+    assertThatThrownBy(
+            () -> sender(broker.shortTimeoutFactory(), true).probe(Optional.of(TOPIC), true))
         .isInstanceOf(JMSRuntimeException.class);
   }
 
@@ -182,7 +184,7 @@ class StalledDiskTest {
   private static TransactedSender.Result<String> send(TransactedSender sender, String... ids) {
     return sender.send(
         Stream.of(ids).map(List::of).toList(),
-        id -> new OutgoingMessage(TOPIC, true, id, null, Map.of(), id),
+        id -> new OutgoingMessage(new Address(true, TOPIC), id, Map.of(), id),
         System.nanoTime() + Duration.ofMinutes(1).toNanos());
   }
 }

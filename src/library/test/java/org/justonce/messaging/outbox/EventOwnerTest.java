@@ -2,14 +2,21 @@ package org.justonce.messaging.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import jakarta.json.JsonValue;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.justonce.fixture.OnEachDatabase;
 import org.justonce.fixture.TestDatabase;
+import org.justonce.fixture.Transactions;
+import org.justonce.messaging.EventFilter;
 import org.justonce.messaging.EventParking;
+import org.justonce.messaging.Outbox;
+import org.justonce.messaging.OutboxEvents;
+import org.justonce.messaging.OutboxMessage;
 import org.justonce.messaging.StoredEvent;
 import org.justonce.messaging.TestedMessaging;
 import org.justonce.messaging.WaitingEvent;
@@ -33,11 +40,14 @@ public class EventOwnerTest {
 
   private static EventOwner application(String topic, String name, String ownerSetting) {
     return new EventOwner(
-        Optional.ofNullable(topic), Optional.of(name), Optional.ofNullable(ownerSetting));
+        Optional.ofNullable(topic),
+        Optional.empty(),
+        Optional.of(name),
+        Optional.ofNullable(ownerSetting));
   }
 
   private void append(EventOwner owner, String id, String stream, int sequence) {
-    database.run(em -> em.persist(TestedMessaging.row(id, stream, sequence, owner.reservation())));
+    database.run(em -> TestedMessaging.append(em, owner, id, stream, sequence));
   }
 
   private List<WaitingEvent> assertClaims(EventOwner owner, String... ids) {
@@ -130,6 +140,62 @@ public class EventOwnerTest {
     append(application("events", "ROOT", "other"), "e2", "b", 1);
     assertClaims(application("events", "ROOT", "other"), "e2");
     assertClaims(application("events", "ROOT", "one"), "e1");
+  }
+
+  private String send(EventOwner owner) {
+    Transactions transactions = new Transactions(database);
+    return transactions.commit(
+        () -> TestedMessaging.outbox(transactions, owner).send(OutboxMessage.to("queue:a")));
+  }
+
+  private static EventOwner sendingBy(String factory, String name) {
+    return new EventOwner(
+        Optional.empty(), Optional.ofNullable(factory), Optional.of(name), Optional.empty());
+  }
+
+  @Test
+  void aMessageIsSentOnlyByItsApplicationAlsoWithoutATopic() {
+    String id = send(sendingBy(null, "shop"));
+    assertClaims(bankApp);
+    assertClaims(sendingBy(null, "bank"));
+    assertClaims(sendingBy(null, "shop"), id);
+  }
+
+  @Test
+  void aRenamedApplicationKeepsItsMessagesByTheNameOfItsConnectionFactory() {
+    String id = send(sendingBy("jms/shop", "shop-1.0"));
+    assertClaims(sendingBy("jms/bank", "bank"));
+    assertClaims(sendingBy("jms/shop", "shop-1.1"), id);
+  }
+
+  /** The relay of 1.3.0 knows the hashes of an event's reservation, and would send it as one. */
+  @Test
+  void aMessageSharesNoHashWithAnEventOfItsApplication() {
+    send(shopApp);
+    append(shopApp, "e1", "a", 1);
+    assertThat(database.number("SELECT COUNT(DISTINCT SUBSTR(claimed_by, 2, 8)) FROM outbox"))
+        .isEqualTo(2);
+    assertThat(database.number("SELECT COUNT(DISTINCT SUBSTR(claimed_by, 10, 8)) FROM outbox"))
+        .isEqualTo(2);
+  }
+
+  @Test
+  void withoutATopicAStreamIsSentUpToItsFirstEventThatNamesNoDestination() {
+    EventOwner application = sendingBy("jms/shop", "shop");
+    Transactions transactions = new Transactions(database);
+    Outbox events = TestedMessaging.outbox(transactions, application);
+    transactions.commit(
+        () -> {
+          events.appendTo("queue:a", "a", 1, "test", Instant.now(), JsonValue.EMPTY_JSON_OBJECT);
+          events.append("a", 2, "test", Instant.now(), JsonValue.EMPTY_JSON_OBJECT);
+          return true;
+        });
+    EventFilter all = new EventFilter(null, null, null);
+    List<String> ids = outbox.list(all, OutboxEvents.Order.OLDEST, null, 2);
+
+    outbox.markSent(assertClaims(application, ids.getFirst()));
+    assertClaims(application);
+    assertClaims(shopApp, ids.getLast());
   }
 
   @Test

@@ -183,8 +183,7 @@ abstract class OutboxClaimsContract {
   void anEventThatIsNotCommittedIsNotSent() {
     database.rollBack(
         em -> {
-          em.persist(TestedMessaging.row("e1", "a", 1, null));
-          em.flush();
+          TestedMessaging.append(em, new EventOwner(), "e1", "a", 1);
           return null;
         });
     assertThat(outbox.claimed("me", LONG, MANY)).isEmpty();

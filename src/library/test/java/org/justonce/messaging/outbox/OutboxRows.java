@@ -4,6 +4,7 @@ import java.sql.Timestamp;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.SortedMap;
 import org.justonce.fixture.TestDatabase;
 import org.justonce.messaging.EventFilter;
 import org.justonce.messaging.EventParking;
@@ -43,6 +44,20 @@ public final class OutboxRows extends OutboxClaims {
   @Override
   public void rest(String owner, Collection<WaitingEvent> heads) {
     database.run(em -> new OutboxClaims(em).rest(owner, heads));
+  }
+
+  @Override
+  void markSentAndExpired(Collection<WaitingEvent> sent, Collection<WaitingEvent> expired) {
+    database.run(em -> new OutboxClaims(em).markSentAndExpired(sent, expired));
+  }
+
+  @Override
+  void recordFailures(SortedMap<String, String> reasonsById) {
+    database.run(em -> new OutboxClaims(em).recordFailures(reasonsById));
+  }
+
+  public EventParking.Discard discard(String id) {
+    return database.commit(em -> TestedMessaging.parking(em).discard(id));
   }
 
   public EventParking.Parking park(String id) {

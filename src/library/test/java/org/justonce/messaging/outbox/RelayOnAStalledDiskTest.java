@@ -9,6 +9,7 @@ import static org.justonce.messaging.StallableBroker.TOPIC;
 import jakarta.jms.JMSRuntimeException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -45,7 +46,7 @@ class RelayOnAStalledDiskTest {
             outbox,
             new Database(),
             new TransactedSender(broker.shortTimeoutFactory(), DUPLICATE_ID, true),
-            TOPIC,
+            Optional.of(TOPIC),
             Duration.ofMinutes(10),
             10,
             new Pace()); // Pace applies backpressure to requests while the relay lags.

@@ -11,6 +11,7 @@ import jakarta.json.JsonValue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -67,7 +68,7 @@ class RelayTest {
         outbox,
         new Database(),
         sender(duplicateIdProperty),
-        VmBroker.TOPIC,
+        Optional.of(VmBroker.TOPIC),
         CLAIM,
         BATCH,
         pace);
@@ -227,7 +228,14 @@ class RelayTest {
     Duration claim = Duration.ofSeconds(1);
     Relay hanging =
         new Relay(
-            "hanging", outbox, new Database(), sender("any"), VmBroker.TOPIC, claim, BATCH, pace);
+            "hanging",
+            outbox,
+            new Database(),
+            sender("any"),
+            Optional.of(VmBroker.TOPIC),
+            claim,
+            BATCH,
+            pace);
     hanging.run();
     assertThat(hanging.reachesBroker()).isTrue();
     CompletableFuture<Void> room = broker.holdSenders();

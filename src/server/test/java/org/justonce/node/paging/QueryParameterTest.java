@@ -7,6 +7,7 @@ import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.paging.QueryParameter;
 import org.justonce.platform.ProblemException;
 
 class QueryParameterTest {
@@ -19,7 +20,7 @@ class QueryParameterTest {
 
   @Test
   void whitespaceAroundATimeIsIgnored() {
-    assertThat(QueryParameter.instant("createdAfter", " 2026-01-01T00:00:00Z "))
+    assertThat(TimeParameter.instant("createdAfter", " 2026-01-01T00:00:00Z "))
         .isEqualTo(Instant.parse("2026-01-01T00:00:00Z"));
   }
 
@@ -27,13 +28,13 @@ class QueryParameterTest {
   @ValueSource(strings = {"", " ", "\n"})
   void aBlankValueCountsAsAbsent(String value) {
     assertThat(QueryParameter.text("providerRef", value)).isNull();
-    assertThat(QueryParameter.instant("createdAfter", value)).isNull();
+    assertThat(TimeParameter.instant("createdAfter", value)).isNull();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"1969-12-31", "9999-12-31", "+999999999-12-31"})
   void aDayOutOfRangeIsToldTheRange(String day) {
-    assertThatThrownBy(() -> QueryParameter.day("to", day))
+    assertThatThrownBy(() -> TimeParameter.day("to", day))
         .isInstanceOfSatisfying(
             ProblemException.class,
             e ->

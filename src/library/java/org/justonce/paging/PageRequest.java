@@ -1,0 +1,39 @@
+package org.justonce.paging;
+
+import jakarta.json.JsonObject;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+
+/** The paging parameters of a list of the API, as a {@code BeanParam}. */
+public class PageRequest {
+
+  @QueryParam("limit")
+  private String limit;
+
+  @QueryParam("after")
+  private String after;
+
+  @Context private UriInfo uri;
+
+  /** Returns the cursor; null for the first page. See {@link QueryParameter#cursor}. */
+  public <C> C after(Function<String, Optional<C>> decode) {
+    return QueryParameter.cursor(after, decode);
+  }
+
+  /**
+   * Checks the page size, reads the rows, and responds as {@link PageResponse#of} does.
+   *
+   * @param rows reads up to the given number of rows; one extra row reveals a next page
+   */
+  public <V> Response respond(
+      IntFunction<List<V>> rows, Function<V, JsonObject> json, Function<V, String> cursor) {
+    int size = PageLimit.read(limit);
+    return PageResponse.of(uri, rows.apply(size + 1), size, json, cursor);
+  }
+}
