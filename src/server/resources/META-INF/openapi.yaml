@@ -1771,7 +1771,7 @@ paths:
       description: >-
         Follow the `Link` header for the next page. New dead letters appear at the end. If the last dead letter of a page is sent again before
         you request the next page, the list starts from the beginning: none is missed, but some may appear twice. Role `ops`.
-      x-problems: [broker-unavailable]
+      x-problems: [broker-unavailable, dead-letter-queue-missing]
       parameters:
         - $ref: "#/components/parameters/consumedQueue"
         - name: messageId
@@ -1798,7 +1798,7 @@ paths:
       description: >-
         Sends each dead letter in its own broker transaction. Messages that fail again in the meantime are not included. Stops after about 10
         seconds. Role `ops`.
-      x-problems: [malformed-request, validation-failed, broker-unavailable]
+      x-problems: [malformed-request, validation-failed, broker-unavailable, dead-letter-queue-missing]
       parameters:
         - $ref: "#/components/parameters/consumedQueue"
         - name: limit
@@ -1823,7 +1823,7 @@ paths:
       tags: [admin dead letters]
       summary: Read a dead letter
       description: Includes up to 65,536 characters of its text. Role `ops`.
-      x-problems: [dead-letter-not-found, broker-unavailable]
+      x-problems: [dead-letter-not-found, broker-unavailable, dead-letter-queue-missing]
       responses:
         "200":
           description: The dead letter.
@@ -1842,7 +1842,7 @@ paths:
       description: >-
         Moves the message from the dead letter queue back to its original queue in one broker transaction. It keeps its message id, so it has
         no second effect. Concurrent requests send it once. A message of more than 8 MiB cannot be sent again, and gets 413. Role `ops`.
-      x-problems: [malformed-request, validation-failed, dead-letter-not-found, broker-unavailable]
+      x-problems: [malformed-request, validation-failed, dead-letter-not-found, broker-unavailable, dead-letter-queue-missing]
       requestBody:
         $ref: "#/components/requestBodies/OptionalReason"
       responses:

@@ -34,7 +34,8 @@
     <topicSpace id="news"/>
   </messagingEngine>
   <jmsConnectionFactory jndiName="jms/stock"><properties.wasJms/></jmsConnectionFactory>
-  <jmsQueue id="deliveries" jndiName="jms/deliveries"><properties.wasJms queueName="deliveries"/></jmsQueue>
+  <!-- its priority and time to live replace those of a sender -->
+  <jmsQueue id="deliveries" jndiName="jms/deliveries"><properties.wasJms queueName="deliveries" priority="8" timeToLive="2d"/></jmsQueue>
   <jmsTopic jndiName="jms/events"><properties.wasJms topicName="events" topicSpace="news"/></jmsTopic>
   <jmsActivationSpec id="stock/stock-ejb/DeliveryListener"><properties.wasJms destinationRef="deliveries"/></jmsActivationSpec>
 </server>

@@ -51,7 +51,7 @@ public class Outbox {
    *
    * <p>Transaction: mandatory.
    *
-   * @return the id of its row, which is also its {@code messageId} unless you have set one
+   * @return the id of its row, which is also its message id unless you have set one
    * @throws IllegalArgumentException when any string of the message has half a surrogate pair
    * @throws IllegalStateException when the application has no connection factory for its
    *     destination

@@ -29,7 +29,7 @@ import org.justonce.text.NullableText;
 public record DeadLetterResponses(
     DeadLetters letters, ConsumedQueue from, BiConsumer<DeadLetter, JsonObjectBuilder> moreFields) {
 
-  /** 200 with a page, the oldest first; the Link header leads to the next page; 400. */
+  /** 200 with a page, in the broker's order; the Link header leads to the next page; 400. */
   public Response list(String messageId, PageRequest page) {
     return page.respond(
         limit ->

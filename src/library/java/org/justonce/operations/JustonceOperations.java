@@ -153,7 +153,7 @@ public abstract class JustonceOperations {
   }
 
   /**
-   * Lists a queue's dead letters, the oldest first.
+   * Lists a queue's dead letters, in the broker's order.
    *
    * @param queue the consumer of one of {@link #queues}; optional if there is only one
    */

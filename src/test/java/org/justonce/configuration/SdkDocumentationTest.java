@@ -10,9 +10,9 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The code that the page for users of the libraries shows is that of the applications of the tests.
@@ -27,15 +27,16 @@ class SdkDocumentationTest {
 
   private static final String DEPENDENCY = "<dependency>";
 
-  @Test
-  void everySnippetIsWhatTheApplicationOfTheTestsHas() throws IOException {
+  @ParameterizedTest
+  @ValueSource(strings = {"library.md", "../reference/library.md"})
+  void everySnippetIsWhatTheApplicationOfTheTestsHas(String page) throws IOException {
     String application =
         text("src/test/java/org/example")
             + text("src/test/resources/tickets")
             + text("src/test/resources/notes")
             + text("src/test/resources/bookshop")
             + text("src/test/resources/stock");
-    List<String> snippets = snippets("library.md");
+    List<String> snippets = snippets(page);
     assertThat(snippets).hasSizeGreaterThan(5);
     assertThat(snippets)
         .filteredOn(snippet -> !snippet.startsWith(DEPENDENCY))

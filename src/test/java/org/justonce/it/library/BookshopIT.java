@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import jakarta.json.JsonObject;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -134,7 +135,10 @@ class BookshopIT {
         .run("ALTER TABLE entry ADD CONSTRAINT sold_out CHECK (text NOT LIKE 'shipped Dune%')");
     shop.order("dan", "Dune1").send().assertStatus(200);
     shop.order("dan", "Dune2").send().assertStatus(200);
-    List<JsonObject> dead = await().until(() -> list("/dead-letters"), all -> all.size() == 2);
+    List<JsonObject> dead =
+        await().until(() -> list("/dead-letters"), all -> all.size() == 2).stream()
+            .sorted(Comparator.comparing(letter -> letter.getString("text")))
+            .toList();
     assertThat(dead.getFirst().getJsonObject("failure").getString("reason")).contains("sold_out");
 
     shop.rows().run("ALTER TABLE entry DROP CONSTRAINT sold_out");

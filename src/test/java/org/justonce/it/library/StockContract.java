@@ -69,6 +69,7 @@ abstract class StockContract {
         .running(
             TestedApplication.configuredBy(
                 StockArchive.SOURCE.resolve(folder), archive, fileName, "/stock/api/front"))
+        .with("justonce.messages.dead-letter-queue", "nowhere")
         .with("justonce.idempotency.admission-wait", "PT1M")
         .with("justonce.idempotency.max-concurrent", String.valueOf(MAX_CONCURRENT_REQUESTS));
   }
@@ -129,6 +130,14 @@ abstract class StockContract {
         .asOperator("POST", "/ops/idempotency-records/" + id + "/expiry")
         .assertStatus(200);
     assertThat(shelf.restock("").send().text()).isNotEqualTo(name);
+  }
+
+  @Test
+  void aDeadLetterQueueOfAnotherNameIsNotTakenForAnOutage() {
+    Answer list = defaultDeployment.asOperator("GET", "/ops/dead-letters");
+
+    assertThat(list.summary()).as(list.text()).isEqualTo("503 dead-letter-queue-missing");
+    assertThat(list.text()).contains("nowhere", "justonce.messages.dead-letter-queue");
   }
 
   @Test

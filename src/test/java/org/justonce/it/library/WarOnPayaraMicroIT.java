@@ -30,6 +30,7 @@ class WarOnPayaraMicroIT extends StockContract {
             .addClass(DeliveryListener.class)
             .deleteClass(StockApplication.class)
             .setWebXML(source.resolve("web.xml").toFile())
+            .addAsWebInfResource(source.resolve("payara-web.xml").toFile())
             .addAsWebInfResource(source.resolve("glassfish-ejb-jar.xml").toFile());
     ServerSetup setup = setup("payara-micro", StockArchive.export(war));
     broker = bed.keep(BrokerProcess.startAsEmbedded(setup));

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
+import org.eclipse.microprofile.metrics.MetricRegistry;
 import org.example.bookshop.Ledger;
 import org.example.bookshop.ShipmentListener;
 import org.jboss.shrinkwrap.api.Filters;
@@ -64,7 +65,9 @@ public record Bookshop(AppServer server, Rows rows) implements AutoCloseable {
             "META-INF/microprofile-config.properties")
         .addAsLibraries(BuildOutput.libraryFile("justonce-layers.jar").toFile())
         .addAsLibraries(
-            TicketsArchive.jarOf(Caffeine.class), TicketsArchive.jarOf(Generators.class))
+            TicketsArchive.jarOf(Caffeine.class),
+            TicketsArchive.jarOf(Generators.class),
+            TicketsArchive.jarOf(MetricRegistry.class))
         .as(ZipExporter.class)
         .exportTo(war.toFile(), true);
     return war;
