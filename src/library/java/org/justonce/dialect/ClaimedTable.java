@@ -8,10 +8,10 @@ import java.util.stream.Stream;
 import org.justonce.platform.SqlChange;
 
 /**
- * A table whose key decides which of several concurrent inserts wins. Callers pass only an INSERT,
- * which suffices on Derby. PostgreSQL also needs the key's columns for {@code ON CONFLICT}, and H2
- * and MySQL read or lock the row first, so their dialects recover the key from the statement. If
- * that is impossible, they just run the INSERT.
+ * A table whose key decides which of several concurrent inserts wins. Callers pass only an INSERT.
+ * PostgreSQL also needs the key's columns for {@code ON CONFLICT}, and the other databases read or
+ * lock the row first, so their dialects recover the key from the statement. If that is impossible,
+ * they just run the INSERT.
  */
 enum ClaimedTable {
   IDEMPOTENCY_RECORD("tenant, idempotency_key"),
@@ -37,6 +37,14 @@ enum ClaimedTable {
                 insertSql.startsWith(candidate.table, start)
                     && Character.isWhitespace(insertSql.charAt(start + candidate.table.length())))
         .findFirst();
+  }
+
+  /**
+   * Whether the loser of this INSERT must leave the winner's row unlocked. The loser of a number in
+   * the outbox goes on with the next, while the relay updates the winner's row.
+   */
+  static boolean leavesWinnerUnlocked(String insertSql) {
+    return of(insertSql).equals(Optional.of(OUTBOX));
   }
 
   /** Returns a query, with its parameters, for the row that has the INSERT's primary key. */

@@ -101,7 +101,10 @@ class DerbyDialect extends PlainDialect {
   @Override
   public Claim claimByInsert(Connection connection, String insert, Duration wait, Object... values)
       throws SQLException {
-    return insertIfAbsent(connection, insert, values) == 1 ? Claim.WON : Claim.LOST;
+    return !isCommitted(connection, insert, values)
+            && insertIfAbsent(connection, insert, values) == 1
+        ? Claim.WON
+        : Claim.LOST;
   }
 
   @Override

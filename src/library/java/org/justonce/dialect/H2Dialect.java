@@ -45,7 +45,9 @@ final class H2Dialect extends PlainDialect {
   public int insertIfAbsent(Connection connection, String insert, Object... values)
       throws SQLException {
     Optional<SqlChange> keyQuery = ClaimedTable.selectByKeyOf(insert, values);
-    return keyQuery.isPresent() && exists(connection, keyQuery.get(), " FOR UPDATE")
+    return keyQuery.isPresent()
+            && !ClaimedTable.leavesWinnerUnlocked(insert)
+            && exists(connection, keyQuery.get(), " FOR UPDATE")
         ? 0
         : super.insertIfAbsent(connection, insert, values);
   }
@@ -54,8 +56,10 @@ final class H2Dialect extends PlainDialect {
   public Claim claimByInsert(
       Connection connection, String insert, Duration lockTimeout, Object... values)
       throws SQLException {
-    return claimWithTimeout(
-        lockTimeout, connection, () -> insertIfAbsent(connection, insert, values));
+    return isCommitted(connection, insert, values)
+        ? Claim.LOST
+        : claimWithTimeout(
+            lockTimeout, connection, () -> insertIfAbsent(connection, insert, values));
   }
 
   @Override

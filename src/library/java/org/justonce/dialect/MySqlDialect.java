@@ -98,6 +98,9 @@ final class MySqlDialect extends PlainDialect {
   @Override
   public Claim claimByInsert(Connection connection, String insert, Duration wait, Object... values)
       throws SQLException {
+    if (isCommitted(connection, insert, values)) {
+      return Claim.LOST;
+    }
     return wait.toSeconds() == 0
         ? runClaim(() -> insertUnderNamedLock(connection, false, insert, values))
         : claimWithTimeout(
@@ -111,10 +114,6 @@ final class MySqlDialect extends PlainDialect {
     if (keyQuery.isEmpty()) {
       return super.insertIfAbsent(connection, insert, values);
     }
-    // Read without a lock first, so that two retries of a finished request do not conflict.
-    if (!waitsForLocks && exists(connection, keyQuery.get(), "")) {
-      return 0;
-    }
     String lockName = Sha256.hex(connection.getCatalog() + keyQuery.get());
     if (queryLongs(
                 connection,
@@ -126,8 +125,10 @@ final class MySqlDialect extends PlainDialect {
       throw new SQLException("Another transaction is inserting this key", LOCK_NOT_AVAILABLE);
     }
     try {
-      return exists(
-              connection, keyQuery.get(), waitsForLocks ? " FOR UPDATE" : " FOR UPDATE NOWAIT")
+      // A shared lock stays in the index that covers the query.
+      String waitingLock =
+          ClaimedTable.leavesWinnerUnlocked(insert) ? " LOCK IN SHARE MODE" : " FOR UPDATE";
+      return exists(connection, keyQuery.get(), waitsForLocks ? waitingLock : " FOR UPDATE NOWAIT")
           ? 0
           : super.insertIfAbsent(connection, insert, values);
     } finally {

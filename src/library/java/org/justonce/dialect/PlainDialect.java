@@ -8,6 +8,7 @@ import java.sql.Timestamp;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.justonce.platform.SqlChange;
@@ -143,6 +144,15 @@ abstract class PlainDialect extends SqlDialect {
       }
     }
     return changed;
+  }
+
+  /**
+   * Reads the INSERT's key without a lock, so that two retries of finished work do not conflict.
+   */
+  static boolean isCommitted(Connection connection, String insert, Object... values)
+      throws SQLException {
+    Optional<SqlChange> keyQuery = ClaimedTable.selectByKeyOf(insert, values);
+    return keyQuery.isPresent() && exists(connection, keyQuery.get(), "");
   }
 
   static boolean exists(Connection connection, SqlChange query, String lockClause)

@@ -64,7 +64,7 @@ public class Outbox {
     WaitingEvent row =
         new WaitingEvent(
             id,
-            message.orderKey() == null ? id : streamOf(message.orderKey()),
+            message.orderKey() == null ? id : storedName(ORDER_KEY_PREFIX + message.orderKey()),
             1,
             MESSAGE_TYPE,
             MessagePayload.write(outgoing, now),
@@ -75,10 +75,12 @@ public class Outbox {
     return id;
   }
 
-  private static String streamOf(String orderKey) {
-    int room = WaitingEvent.MAX_NAME_LENGTH - ORDER_KEY_PREFIX.length();
-    return ORDER_KEY_PREFIX
-        + (orderKey.length() <= room ? orderKey : Sha256.hex(orderKey).substring(0, room));
+  /** Returns the name under which a stream is stored: a long order key is replaced by its hash. */
+  static String storedName(String stream) {
+    int prefix = ORDER_KEY_PREFIX.length();
+    return stream.startsWith(ORDER_KEY_PREFIX) && stream.length() > WaitingEvent.MAX_NAME_LENGTH
+        ? ORDER_KEY_PREFIX + Sha256.hex(stream).substring(0, WaitingEvent.MAX_NAME_LENGTH - prefix)
+        : stream;
   }
 
   /**

@@ -95,7 +95,8 @@ public class OutboxEvents {
     ListQuery query =
         new ListQuery(COLUMNS)
             .and(state == null ? null : state.condition())
-            .and("e.stream = ?", filter.stream())
+            .and(
+                "e.stream = ?", filter.stream() == null ? null : Outbox.storedName(filter.stream()))
             .and("e.type = ?", filter.type())
             .orderBy(order.of(key.stream()))
             .after(last, values -> values);

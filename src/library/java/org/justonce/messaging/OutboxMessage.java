@@ -136,8 +136,8 @@ public final class OutboxMessage {
   }
 
   /**
-   * Lets the message expire, counted from the call of {@link Outbox#send}. If it expires while it
-   * waits in the outbox, it is not sent.
+   * Lets the message expire, counted from the call of {@link Outbox#send}. If it has expired when
+   * the relay comes to it, it is not sent.
    *
    * @param duration from a millisecond to 100 years; zero for never, as in JMS
    */

@@ -38,7 +38,7 @@ final class ReadOnlyMessage implements InvocationHandler {
   }
 
   @Override
-  @SuppressWarnings("JdkObsolete") // JMS returns an Enumeration.
+  @SuppressWarnings("ReferenceEquality") // A message equals only itself.
   public Object invoke(Object proxy, Method method, Object[] arguments)
       throws MessageFormatException {
     OutgoingMessage.Headers headers = message.headers();

@@ -4,7 +4,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.jms.DeliveryMode;
 import jakarta.jms.Destination;
-import jakarta.jms.InvalidDestinationException;
 import jakarta.jms.JMSException;
 import jakarta.jms.JMSRuntimeException;
 import jakarta.jms.Message;
@@ -336,7 +335,7 @@ public class DeadLetterQueue {
   private static ProblemException problemOf(Exception cause, ConsumedQueue from) {
     LOG.warn("The broker failed while reading or sending dead letters", cause);
     String name = Destinations.configured().deadLetters(from);
-    if (isMissingQueue(cause, name)) {
+    if (BrokerSession.isMissing(name, cause)) {
       return new ProblemException(
           MessagingProblem.DEAD_LETTER_QUEUE_MISSING,
           "The broker has no queue %s. Set justonce.messages.dead-letter-queue to the name of its dead letter queue."
@@ -344,13 +343,5 @@ public class DeadLetterQueue {
     }
     return new ProblemException(
         MessagingProblem.BROKER_UNAVAILABLE, "The broker did not answer, or refused the request.");
-  }
-
-  /** Artemis reports a queue that it cannot look up by a plain {@link JMSException}. */
-  private static boolean isMissingQueue(Exception failure, String name) {
-    String text = String.valueOf(failure.getMessage());
-    return text.contains(name)
-        && (failure instanceof InvalidDestinationException
-            || text.startsWith("There is no queue with name"));
   }
 }

@@ -67,7 +67,10 @@ class DeadLetterSender {
     }
   }
 
-  /** Removes the broker's properties, and preserves the ids, the charset and an event's group. */
+  /**
+   * Removes the broker's properties, and preserves the ids, the charset and the group of an
+   * outbox's message.
+   */
   private void prepare(Message message) throws JMSException {
     Map<String, Object> properties = applicationProperties(message);
     String jmsMessageId = message.getJMSMessageID();
@@ -84,7 +87,7 @@ class DeadLetterSender {
           Objects.toString(MessageOrigin.nativeId(message), ""));
     }
     String group = message.getStringProperty(WaitingEvent.GROUP_PROPERTY);
-    if (group != null && ReceivedEvent.id(message).isPresent()) {
+    if (group != null && ReceivedEvent.isOrdered(message)) {
       properties.put(WaitingEvent.GROUP_PROPERTY, group);
     }
     if (message instanceof BytesMessage) {

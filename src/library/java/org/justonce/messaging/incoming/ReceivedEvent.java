@@ -48,7 +48,7 @@ public final class ReceivedEvent {
    */
   public static void backOff(Message message, int deliveryCount) {
     try {
-      if (isOrdered(message) || id(message).isPresent()) {
+      if (isOrdered(message)) {
         Thread.sleep(backoff(deliveryCount));
       }
     } catch (InterruptedException _) {
@@ -58,10 +58,11 @@ public final class ReceivedEvent {
     }
   }
 
-  /** Whether it looks like a message that {@link Outbox#send} has sent with an order key. */
-  private static boolean isOrdered(Message message) throws JMSException {
-    return message.propertyExists(IdempotentReceiver.MESSAGE_ID)
-        && message.getStringProperty(WaitingEvent.GROUP_PROPERTY) != null;
+  /** Whether it is an event, or looks like a message that an outbox has sent with an order key. */
+  public static boolean isOrdered(Message message) throws JMSException {
+    return (message.propertyExists(IdempotentReceiver.MESSAGE_ID)
+            && message.getStringProperty(WaitingEvent.GROUP_PROPERTY) != null)
+        || id(message).isPresent();
   }
 
   static Duration backoff(int deliveryCount) {

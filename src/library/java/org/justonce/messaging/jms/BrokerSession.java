@@ -2,6 +2,7 @@ package org.justonce.messaging.jms;
 
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
+import jakarta.jms.InvalidDestinationException;
 import jakarta.jms.JMSException;
 import jakarta.jms.JMSRuntimeException;
 import jakarta.jms.Message;
@@ -71,6 +72,13 @@ public final class BrokerSession implements AutoCloseable {
     for (Map.Entry<String, String> property : properties.entrySet()) {
       message.setStringProperty(property.getKey(), property.getValue());
     }
+  }
+
+  /** Whether the failure says that there is no such destination. Artemis has no type for that. */
+  public static boolean isMissing(String destination, Exception failure) {
+    String text = String.valueOf(failure.getMessage());
+    return text.contains(destination)
+        && (failure instanceof InvalidDestinationException || text.startsWith("There is no "));
   }
 
   /** Wraps a checked exception, and returns an unchecked one unchanged. */

@@ -64,19 +64,34 @@ public final class TransactedSender {
   }
 
   /**
-   * Rejects a topic if the factory is only for queues, and the reverse.
+   * Returns the message, unless it names a topic and the factory is only for queues, or the
+   * reverse.
    *
    * @throws IllegalStateException with the setting to change
    */
-  public void requireSupported(Address address) {
-    boolean isForQueues = broker instanceof QueueConnectionFactory;
-    boolean isForTopics = broker instanceof TopicConnectionFactory;
-    if (isForQueues != isForTopics && isForTopics != address.isTopic()) {
+  public OutgoingMessage requireRoute(OutgoingMessage message) {
+    requireSupported(message.destination());
+    if (message.headers().replyTo() != null) {
+      requireSupported(message.headers().replyTo());
+    }
+    return message;
+  }
+
+  private void requireSupported(Address address) {
+    if (!supports(address)) {
       throw new IllegalStateException(
           "The outbox's connection factory is only for %s, and cannot reach %s. Set %s to a general ConnectionFactory."
               .formatted(
-                  isForTopics ? "topics" : "queues", address, ConnectionFactoryLookup.SETTING));
+                  address.isTopic() ? "queues" : "topics",
+                  address,
+                  ConnectionFactoryLookup.SETTING));
     }
+  }
+
+  private boolean supports(Address address) {
+    boolean isForQueues = broker instanceof QueueConnectionFactory;
+    boolean isForTopics = broker instanceof TopicConnectionFactory;
+    return isForQueues == isForTopics || isForTopics == address.isTopic();
   }
 
   /**
@@ -112,7 +127,7 @@ public final class TransactedSender {
    */
   public <T> Result<T> send(
       List<List<T>> streams, Function<T, OutgoingMessage> toMessage, long deadlineNanos) {
-    Batch<T> batch = new Batch<>(streams, toMessage, deadlineNanos);
+    Batch<T> batch = new Batch<>(streams, toMessage.andThen(this::requireRoute), deadlineNanos);
     if (streams.isEmpty()) {
       return batch.result(null);
     }
@@ -146,11 +161,12 @@ public final class TransactedSender {
    *
    * @param topic if there is none, this only finds out that no session can be opened
    * @param mustWrite whether a broker whose disk stalls counts as not responding
+   * @return false if the topic is missing or out of the factory's reach. That only holds up the
+   *     events for it, each of which is then rejected
    * @throws jakarta.jms.JMSRuntimeException when it does not respond
    */
-  public void probe(Optional<String> topic, boolean mustWrite) {
-    Optional<Address> address = topic.map(name -> new Address(true, name));
-    address.ifPresent(this::requireSupported);
+  public boolean probe(Optional<String> topic, boolean mustWrite) {
+    Optional<Address> address = topic.map(name -> new Address(true, name)).filter(this::supports);
     try (Connection connection = broker.createConnection()) {
       SendingSession session = session(connection);
       if (address.isPresent() && mustWrite) {
@@ -158,7 +174,11 @@ public final class TransactedSender {
       } else if (address.isPresent()) {
         session.destination(address.get());
       }
+      return address.isPresent() == topic.isPresent();
     } catch (JMSException e) {
+      if (topic.isPresent() && BrokerSession.isMissing(topic.get(), e)) {
+        return false;
+      }
       throw BrokerSession.unchecked(e);
     }
   }

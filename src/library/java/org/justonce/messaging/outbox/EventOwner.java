@@ -132,9 +132,15 @@ public class EventOwner {
     return MessagePayload.isMessage(row.payload()) ? messageReservation : reservation;
   }
 
-  /** What an SQL or JPQL condition needs to leave out the events that wait for a topic. */
+  /**
+   * What an SQL or JPQL condition needs to leave out the events that wait for a topic. A node of
+   * 1.3.0 names the destination only in the payload.
+   */
   String andHasRoute(String alias) {
-    return hasTopic ? "" : " AND " + alias + ".destination IS NOT NULL";
+    return hasTopic
+        ? ""
+        : " AND (%1$s.destination IS NOT NULL OR %1$s.payload LIKE '{\"destination\":%%')"
+            .formatted(alias);
   }
 
   /** The SQL or JPQL condition that this application may send an event, given its claim column. */

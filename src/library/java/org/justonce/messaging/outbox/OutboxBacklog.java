@@ -3,6 +3,7 @@ package org.justonce.messaging.outbox;
 import jakarta.persistence.EntityManager;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.justonce.messaging.WaitingEvent;
 import org.justonce.platform.Database;
@@ -64,8 +65,11 @@ final class OutboxBacklog {
   private final EntityManager entityManager;
   private final Database database;
   private final EventOwner application;
+  private final RelayWakeUp commits;
 
-  OutboxBacklog(EntityManager entityManager, Database database, EventOwner application) {
+  OutboxBacklog(
+      EntityManager entityManager, Database database, EventOwner application, RelayWakeUp commits) {
+    this.commits = commits;
     this.entityManager = entityManager;
     this.database = database;
     this.application = application;
@@ -86,10 +90,17 @@ final class OutboxBacklog {
           .setMaxResults(limit)
           .getResultList();
     }
+    List<Head> heads = heads("head.id > ? AND " + isSendable("head.claimed_by"), after, limit);
+    // Derby has shown heads that are not committed, and would wait for their transactions now.
+    Map<String, Integer> uncommitted =
+        database.hasSnapshots() ? Map.of() : commits.firstUncommittedByStream();
     List<Object[]> rows = new ArrayList<>();
-    for (Head head : heads("head.id > ? AND " + isSendable("head.claimed_by"), after, limit)) {
-      if (rows.size() < limit) {
-        rows.addAll(eventsFrom(head, limit - rows.size()));
+    for (Head head : heads) {
+      long committed =
+          uncommitted.getOrDefault(head.stream(), Integer.MAX_VALUE) - (long) head.sequence();
+      int wanted = (int) Math.min(limit - rows.size(), committed);
+      if (wanted > 0) {
+        rows.addAll(eventsFrom(head, wanted));
       }
     }
     return rows;

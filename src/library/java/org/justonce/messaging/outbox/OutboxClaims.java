@@ -44,16 +44,18 @@ public class OutboxClaims {
 
   @Inject private Database database;
   @Inject private EventOwner application;
+  @Inject private RelayWakeUp commits;
 
   /** For the container. */
   OutboxClaims() {}
 
   /** On the given entity manager. */
   public OutboxClaims(EntityManager entityManager) {
-    this(entityManager, new EventOwner());
+    this(entityManager, new EventOwner(), new RelayWakeUp());
   }
 
-  OutboxClaims(EntityManager entityManager, EventOwner application) {
+  OutboxClaims(EntityManager entityManager, EventOwner application, RelayWakeUp commits) {
+    this.commits = commits;
     this.application = application;
     this.entityManager = entityManager;
     this.database = new Database(entityManager);
@@ -122,7 +124,7 @@ public class OutboxClaims {
   }
 
   private OutboxBacklog backlog() {
-    return new OutboxBacklog(entityManager, database, application);
+    return new OutboxBacklog(entityManager, database, application, commits);
   }
 
   /**
@@ -175,7 +177,7 @@ public class OutboxClaims {
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   public void markSent(Collection<WaitingEvent> events) {
-    endWait(events, "");
+    endWait(events, "NULL");
   }
 
   /**
@@ -184,13 +186,14 @@ public class OutboxClaims {
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   void markSentAndExpired(Collection<WaitingEvent> sent, Collection<WaitingEvent> expired) {
-    endWait(sent, "");
-    endWait(expired, ", dropped = 'EXPIRED'");
+    endWait(sent, "NULL");
+    endWait(expired, "'EXPIRED'");
   }
 
-  private void endWait(Collection<WaitingEvent> events, String more) {
+  private void endWait(Collection<WaitingEvent> events, String dropped) {
     database.executeForEach(
-        "UPDATE outbox SET %s%s WHERE sent_at IS NULL".formatted(endOfWait(database), more),
+        "UPDATE outbox SET %s, dropped = %s WHERE (sent_at IS NULL OR dropped IS NOT NULL)"
+            .formatted(endOfWait(database), dropped),
         events.stream().map(WaitingEvent::id).sorted().toList());
   }
 

@@ -88,7 +88,7 @@ public class OutboxStore {
 
   /** Returns the statement that inserts the event. The caller runs it in this transaction. */
   public SqlChange insertion(WaitingEvent event) {
-    relay.afterCommit(event.id());
+    relay.afterCommit(event);
     return SqlChange.of(
         INSERT,
         event.id(),

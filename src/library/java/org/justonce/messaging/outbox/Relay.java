@@ -45,6 +45,7 @@ final class Relay {
   private final int batch;
   private final Pace pace;
   private volatile boolean brokerIsDoubtful = true;
+  private volatile boolean hasTopicIfNeeded = true;
   private volatile boolean isSending;
   private volatile long sendingEndsAt;
   private int sentInRun;
@@ -135,7 +136,10 @@ final class Relay {
    * Sends batches in passes. Within a pass, each batch begins after the last id of the one before,
    * because scanning what was just sent gets slower and slower. That misses an event with an older
    * id whose transaction has committed meanwhile, so the next pass begins at the cursor again. The
-   * run ends after a pass that has claimed nothing, or whose first batch was not full.
+   * run ends after a pass that has sent nothing, or whose first batch was not full.
+   *
+   * <p>Batches with rejections do not count towards the end of a pass. Otherwise a large backlog
+   * for a missing queue would fill every pass, and the relay would never reach what is behind it.
    */
   private void relayAll() {
     if (brokerIsDoubtful || System.nanoTime() - lookedAt >= LOOK_INTERVAL.toNanos()) {
@@ -143,40 +147,48 @@ final class Relay {
     }
     String startOfPass = cursor.next();
     String startOfBatch = startOfPass;
-    long passBeganAt = System.nanoTime();
-    boolean passHasClaimed = false;
-    for (int batches = 1; !Thread.currentThread().isInterrupted(); batches++) {
-      OutboxClaims.Claimed claimed = relayBatch(startOfBatch);
-      passHasClaimed |= !claimed.streams().isEmpty();
+    Pass pass = new Pass();
+    while (!Thread.currentThread().isInterrupted()) {
+      OutboxClaims.Claimed claimed = relayBatch(startOfBatch, pass);
       boolean isBatchFull = claimed.seen() == batch;
-      boolean isPassOver =
-          !isBatchFull
-              || System.nanoTime() - passBeganAt >= PASS.toNanos()
-              || batches % BATCHES_OF_A_PASS == 0;
-      if (!isPassOver) {
+      if (isBatchFull && !pass.isOver()) {
         startOfBatch = claimed.last();
-      } else if (passHasClaimed && (isBatchFull || !startOfBatch.equals(startOfPass))) {
+      } else if (pass.hasSent && (isBatchFull || !startOfBatch.equals(startOfPass))) {
         startOfBatch = startOfPass;
-        passBeganAt = System.nanoTime();
-        passHasClaimed = false;
+        pass = new Pass();
       } else {
         return;
       }
     }
   }
 
+  /** What a pass has done so far. */
+  private static final class Pass {
+    private boolean hasSent;
+    private int batches;
+    private long nanos;
+
+    boolean isOver() {
+      return batches >= BATCHES_OF_A_PASS || nanos >= PASS.toNanos();
+    }
+  }
+
   /**
-   * Whether the broker could be reached when it was needed or looked for last, and takes what it is
-   * sent: one whose disk is full lets its senders wait without end.
+   * Whether the broker could be reached when it was needed or looked for last, has the topic, and
+   * takes what it is sent: one whose disk is full lets its senders wait without end.
    */
   boolean reachesBroker() {
-    boolean hangs = isSending && System.nanoTime() - sendingEndsAt > 0;
-    return !brokerIsDoubtful && !hangs;
+    return !brokerIsDoubtful && hasTopicIfNeeded && !hangs();
+  }
+
+  /** Whether a send has outlasted its claim. */
+  boolean hangs() {
+    return isSending && System.nanoTime() - sendingEndsAt > 0;
   }
 
   private void lookForBroker() {
     try {
-      sender.probe(topic, brokerIsDoubtful);
+      hasTopicIfNeeded = sender.probe(topic, brokerIsDoubtful);
     } catch (RuntimeException e) {
       brokerIsDoubtful = true;
       throw e;
@@ -185,15 +197,24 @@ final class Relay {
     lookedAt = System.nanoTime();
   }
 
-  private OutboxClaims.Claimed relayBatch(String from) {
-    long deadline = System.nanoTime() + claim.toNanos();
+  private OutboxClaims.Claimed relayBatch(String from, Pass pass) {
+    long beganAt = System.nanoTime();
     OutboxClaims.Claimed claimed = claim(from);
     pace.isWorking(claimed.seen() == batch ? claimed.late() : Duration.ZERO);
+    boolean hasRejections = false;
     if (!claimed.streams().isEmpty()) {
       ExpiredMessages expired = new ExpiredMessages(claimed.streams(), StoredInstant.now());
-      TransactedSender.Result<WaitingEvent> result = send(expired.streamsWithout(), deadline);
-      mark(result.sent(), expired.reachedBy(result.sent()));
+      TransactedSender.Result<WaitingEvent> result =
+          send(expired.streamsWithout(), beganAt + claim.toNanos());
+      List<WaitingEvent> skipped = expired.reachedBy(result.sent());
+      mark(result.sent(), skipped);
       settle(result, claimed.seen() == batch);
+      pass.hasSent |= !result.sent().isEmpty() || !skipped.isEmpty();
+      hasRejections = !result.rejected().isEmpty();
+    }
+    if (!hasRejections) {
+      pass.batches++;
+      pass.nanos += System.nanoTime() - beganAt;
     }
     return claimed;
   }

@@ -7,14 +7,18 @@ import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.util.Comparator;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
 import org.justonce.background.WakeUp;
 import org.justonce.container.NodeSingleton;
+import org.justonce.messaging.WaitingEvent;
 
 /**
  * Wakes the relay of this node as soon as an event is committed or retried here. The relay usually
@@ -33,6 +37,8 @@ public class RelayWakeUp {
   private final AtomicLong events = new AtomicLong();
   private final AtomicReference<String> smallestId = new AtomicReference<>();
 
+  private final Map<String, WaitingEvent> uncommitted = new ConcurrentHashMap<>();
+
   /** For the container. */
   RelayWakeUp() {}
 
@@ -41,14 +47,17 @@ public class RelayWakeUp {
   }
 
   /**
-   * An event was appended to the outbox; it is time to send it if this transaction commits.
+   * An event is about to be inserted into the outbox; it is time to send it if this transaction
+   * commits.
    *
    * <p>Transaction: mandatory.
    */
-  public void afterCommit(String eventId) {
+  public void afterCommit(WaitingEvent event) {
     if (transactions.getTransactionStatus() != Status.STATUS_ACTIVE) {
       return;
     }
+    String eventId = event.id();
+    uncommitted.put(eventId, event);
     transactions.registerInterposedSynchronization(
         new Synchronization() {
           @Override
@@ -56,6 +65,7 @@ public class RelayWakeUp {
 
           @Override
           public void afterCompletion(int status) {
+            uncommitted.remove(eventId);
             if (status == Status.STATUS_COMMITTED) {
               smallestId.accumulateAndGet(eventId, SMALLER);
               events.incrementAndGet();
@@ -63,6 +73,12 @@ public class RelayWakeUp {
             }
           }
         });
+  }
+
+  /** The lowest number that an open transaction of this node has taken in each stream. */
+  Map<String, Integer> firstUncommittedByStream() {
+    return uncommitted.values().stream()
+        .collect(Collectors.toMap(WaitingEvent::stream, WaitingEvent::sequence, Math::min));
   }
 
   void retried(@Observes(during = TransactionPhase.AFTER_SUCCESS) EventRetried event) {

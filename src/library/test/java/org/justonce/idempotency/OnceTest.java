@@ -91,6 +91,20 @@ public class OnceTest {
   }
 
   @Test
+  void anOpenTransactionThatHasGotAStoredResultHoldsUpNoOther() {
+    Invoice first = call("fees", this::bill);
+
+    Invoice beside =
+        transactions.commit(
+            () -> {
+              once.call("fees", key, DAY, Invoice.class, this::bill);
+              return Rivals.result(threads.start(() -> call("fees", this::bill)));
+            });
+
+    assertThat(beside).isEqualTo(first);
+  }
+
+  @Test
   void aCallThatFindsItsKeyStillInUseDoesNotRun() {
     assertThatThrownBy(
             () -> call("fees", () -> once.call("fees", key, DAY, Invoice.class, this::bill)))

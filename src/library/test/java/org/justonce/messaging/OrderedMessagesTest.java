@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -18,8 +21,10 @@ import org.justonce.fixture.Rivals;
 import org.justonce.fixture.TestDatabase;
 import org.justonce.fixture.Transactions;
 import org.justonce.messaging.EventParking.Discard;
+import org.justonce.messaging.outbox.EventOwner;
 import org.justonce.messaging.outbox.OutboxClaims;
 import org.justonce.messaging.outbox.OutboxRows;
+import org.justonce.messaging.outbox.RelayWakeUp;
 
 /** Tests how the outbox numbers the messages of an order key, and how one is discarded. */
 @OnEachDatabase
@@ -28,6 +33,7 @@ class OrderedMessagesTest {
   private static final Duration CLAIM = Duration.ofMinutes(10);
 
   @AutoClose private final Rivals threads = new Rivals();
+  private final List<Future<Void>> openTransactions = new ArrayList<>();
   private TestDatabase database;
   private Transactions transactions;
   private Outbox outbox;
@@ -38,8 +44,14 @@ class OrderedMessagesTest {
     database = testDatabase;
     database.execute("DELETE FROM outbox");
     transactions = new Transactions(database);
-    outbox = TestedMessaging.outbox(transactions);
-    rows = new OutboxRows(database);
+    RelayWakeUp commits = new RelayWakeUp(transactions.registry);
+    outbox = TestedMessaging.outbox(transactions, new EventOwner(), commits);
+    rows = new OutboxRows(database, commits);
+  }
+
+  @AfterEach
+  void awaitOpenTransactions() {
+    openTransactions.forEach(Rivals::result);
   }
 
   private String send(String key) {
@@ -68,6 +80,8 @@ class OrderedMessagesTest {
             List.of(ids.get(2)),
             List.of(unordered));
     assertThat(rows.find(unordered).destination()).isEqualTo("topic:news");
+    EventFilter byKey = new EventFilter(null, "key:" + longKey + "b", null);
+    assertThat(rows.list(byKey, OutboxEvents.Order.OLDEST, null, 10)).containsExactly(ids.get(2));
   }
 
   @Test
@@ -96,19 +110,9 @@ class OrderedMessagesTest {
     rows.markSent(rows.claim("relay", CLAIM, OutboxClaims.START, 1).streams().getFirst());
     database.execute("UPDATE outbox SET sent_at = '2000-01-01 00:00:00'");
     PurgeRule old = new PurgeRule("outbox", List.of("id"), "sent_at", CLAIM, "sent_at IS NOT NULL");
-    CompletableFuture<Void> hasSent = new CompletableFuture<>();
     CompletableFuture<Void> mayCommit = new CompletableFuture<>();
-    Future<String> first =
-        threads.start(
-            () ->
-                transactions.commit(
-                    () -> {
-                      String id = send("7");
-                      hasSent.complete(null);
-                      mayCommit.join();
-                      return id;
-                    }));
-    hasSent.join();
+    CompletableFuture<String> first = sendAndStayOpen("7", mayCommit);
+    first.join();
 
     Future<String> second =
         threads.start(
@@ -119,9 +123,46 @@ class OrderedMessagesTest {
     await().until(() -> second.isDone() || database.someoneWaitsForALock());
     mayCommit.complete(null);
 
-    assertThat(List.of(first, second))
-        .map(sender -> rows.find(Rivals.result(sender)).sequence())
-        .containsExactly(2, 3);
+    assertThat(List.of(Rivals.result(second), first.join()))
+        .map(id -> rows.find(id).sequence())
+        .containsExactly(3, 2);
+  }
+
+  /** Returns the message's id as soon as it is inserted. */
+  private CompletableFuture<String> sendAndStayOpen(String key, CompletableFuture<Void> mayCommit) {
+    CompletableFuture<String> id = new CompletableFuture<>();
+    openTransactions.add(
+        threads.start(
+            () ->
+                transactions.commit(
+                    () -> {
+                      id.complete(send(key));
+                      return mayCommit.orTimeout(1, TimeUnit.MINUTES).join();
+                    })));
+    return id.orTimeout(1, TimeUnit.MINUTES);
+  }
+
+  @Test
+  void openTransactionsThatHaveSentDoNotHoldUpTheRelay() {
+    String first = commit("7");
+    CompletableFuture<Void> secondMayCommit = new CompletableFuture<>();
+    CompletableFuture<Void> othersMayCommit = new CompletableFuture<>();
+    String second = sendAndStayOpen("7", secondMayCommit).join();
+    // The third loses the number 2, and takes the next.
+    CompletableFuture<String> third = sendAndStayOpen("7", othersMayCommit);
+    await().until(database::someoneWaitsForALock);
+    secondMayCommit.complete(null);
+    third.join();
+    Rivals.result(openTransactions.getFirst());
+    sendAndStayOpen("8", othersMayCommit).join();
+
+    List<List<WaitingEvent>> claimed = rows.claim("relay", CLAIM, OutboxClaims.START, 10).streams();
+    rows.markSent(claimed.getFirst());
+
+    assertThat(claimed).hasSize(1);
+    assertThat(claimed.getFirst()).map(WaitingEvent::id).containsExactly(first, second);
+    assertThat(openTransactions.subList(1, 3)).noneMatch(Future::isDone);
+    othersMayCommit.complete(null);
   }
 
   @Test
@@ -149,6 +190,19 @@ class OrderedMessagesTest {
     assertThat(rows.retry(id).outcome()).isEqualTo(EventParking.Retry.Outcome.UNKNOWN);
     assertThat(rows.park(id)).isEqualTo(EventParking.Parking.UNKNOWN);
     assertThat(claim()).isEmpty();
+  }
+
+  @Test
+  void aMessageThatAStalledRelayHasSentAfterAllIsShownAsSent() {
+    String id = commit("7");
+    List<WaitingEvent> claimed =
+        rows.claim("relay", CLAIM, OutboxClaims.START, 1).streams().getFirst();
+    rows.endClaims();
+    assertThat(rows.discard(id)).isEqualTo(Discard.DISCARDED);
+
+    rows.markSent(claimed);
+
+    assertThat(inState(StoredEvent.State.SENT)).containsExactly(id);
   }
 
   @Test

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.fixture.Proxies;
-import org.justonce.messaging.jms.Address;
+import org.justonce.messaging.jms.OutgoingMessage;
 import org.justonce.messaging.jms.TransactedSender;
 import org.justonce.testing.TestMessages;
 
@@ -114,19 +114,19 @@ class OutboxMessageTest {
 
   @Test
   void aFactoryForOneKindOfDestinationRejectsTheOther() {
-    Address queue = Address.parse("queue:a");
-    Address topic = Address.parse("topic:a");
+    OutgoingMessage queue = OutboxMessage.to("queue:a").withId("1");
+    OutgoingMessage topic = OutboxMessage.to("queue:a").replyTo("topic:a").withId("1");
     assertThatIllegalStateException()
-        .isThrownBy(() -> senderOn(QueueConnectionFactory.class).requireSupported(topic))
+        .isThrownBy(() -> senderOn(QueueConnectionFactory.class).requireRoute(topic))
         .withMessageContaining("only for queues");
     assertThatIllegalStateException()
-        .isThrownBy(() -> senderOn(TopicConnectionFactory.class).requireSupported(queue))
+        .isThrownBy(() -> senderOn(TopicConnectionFactory.class).requireRoute(queue))
         .withMessageContaining("only for topics");
     assertThatNoException()
         .isThrownBy(
             () -> {
-              senderOn(QueueConnectionFactory.class).requireSupported(queue);
-              senderOn(ConnectionFactory.class).requireSupported(topic);
+              senderOn(QueueConnectionFactory.class).requireRoute(queue);
+              senderOn(ConnectionFactory.class).requireRoute(topic);
             });
   }
 

@@ -26,12 +26,12 @@ public final class TestedMessaging {
 
   /** As {@link #outbox(Transactions)}, of the given application. */
   public static Outbox outbox(Transactions transactions, EventOwner owner) {
+    return outbox(transactions, owner, new RelayWakeUp(transactions.registry));
+  }
+
+  static Outbox outbox(Transactions transactions, EventOwner owner, RelayWakeUp relay) {
     return new Outbox(
-        new OutboxStore(
-            transactions.database,
-            new RelayWakeUp(transactions.registry),
-            owner,
-            new OutboxTable()),
+        new OutboxStore(transactions.database, relay, owner, new OutboxTable()),
         new OutboxBroker() {
           @Override
           public void requireRouteFor(OutgoingMessage message) {}

@@ -23,6 +23,7 @@ import org.apache.activemq.artemis.core.config.impl.ConfigurationImpl;
 import org.apache.activemq.artemis.core.server.ServerSession;
 import org.apache.activemq.artemis.core.server.embedded.EmbeddedActiveMQ;
 import org.apache.activemq.artemis.core.server.plugin.ActiveMQServerMessagePlugin;
+import org.apache.activemq.artemis.core.settings.impl.AddressSettings;
 import org.apache.activemq.artemis.core.transaction.Transaction;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 
@@ -131,6 +132,16 @@ public final class VmBroker implements AutoCloseable {
 
   public void refuse(String id) {
     refused.add(id);
+  }
+
+  /** Otherwise the broker creates each destination that a client names. */
+  public void neverCreate(String address) {
+    server
+        .getActiveMQServer()
+        .getAddressSettingsRepository()
+        .addMatch(
+            address,
+            new AddressSettings().setAutoCreateAddresses(false).setAutoCreateQueues(false));
   }
 
   public void refuseNothing() {

@@ -55,7 +55,7 @@ public class EventOwnerTest {
         database
             .commit(
                 em ->
-                    new OutboxClaims(em, owner)
+                    new OutboxClaims(em, owner, new RelayWakeUp())
                         .claim(RELAY_ID, Duration.ofMinutes(10), OutboxClaims.START, 3))
             .streams()
             .stream()
@@ -190,6 +190,7 @@ public class EventOwnerTest {
           events.append("a", 2, "test", Instant.now(), JsonValue.EMPTY_JSON_OBJECT);
           return true;
         });
+    database.execute("UPDATE outbox SET destination = NULL"); // as 1.3.0 appends
     EventFilter all = new EventFilter(null, null, null);
     List<String> ids = outbox.list(all, OutboxEvents.Order.OLDEST, null, 2);
 
@@ -205,8 +206,10 @@ public class EventOwnerTest {
     append(bankApp, "e2", "b", 1);
     database.run(
         em -> {
-          assertThat(new OutboxClaims(em, shopApp).firstOfOthers("e2")).isEmpty();
-          assertThat(new OutboxClaims(em, shopApp).firstOfOthers("e3")).contains("e2");
+          assertThat(new OutboxClaims(em, shopApp, new RelayWakeUp()).firstOfOthers("e2"))
+              .isEmpty();
+          assertThat(new OutboxClaims(em, shopApp, new RelayWakeUp()).firstOfOthers("e3"))
+              .contains("e2");
         });
   }
 }

@@ -18,17 +18,25 @@ import org.justonce.sql.StoredInstant;
 /**
  * The outbox of a test's database, used as the application does: in a transaction for each step.
  */
-public final class OutboxRows extends OutboxClaims {
+public class OutboxRows extends OutboxClaims {
 
   private final TestDatabase database;
+  private final RelayWakeUp commits;
 
   public OutboxRows(TestDatabase database) {
+    this(database, new RelayWakeUp());
+  }
+
+  /** On the node whose transactions tell {@code commits} what they insert. */
+  public OutboxRows(TestDatabase database, RelayWakeUp commits) {
+    this.commits = commits;
     this.database = database;
   }
 
   @Override
   public Claimed claim(String owner, Duration duration, String after, int limit) {
-    return database.commit(em -> new OutboxClaims(em).claim(owner, duration, after, limit));
+    return database.commit(
+        em -> new OutboxClaims(em, new EventOwner(), commits).claim(owner, duration, after, limit));
   }
 
   @Override

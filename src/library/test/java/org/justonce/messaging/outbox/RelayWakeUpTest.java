@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import org.junit.jupiter.api.Test;
 import org.justonce.fixture.FakeTransactionRegistry;
+import org.justonce.messaging.TestedSender;
 
 /** Tests the callback that wakes the outbox relay after a commit. */
 class RelayWakeUpTest {
@@ -13,6 +14,7 @@ class RelayWakeUpTest {
     FakeTransactionRegistry transaction = new FakeTransactionRegistry();
     transaction.setRollbackOnly();
 
-    assertThatCode(() -> new RelayWakeUp(transaction).afterCommit("id")).doesNotThrowAnyException();
+    assertThatCode(() -> new RelayWakeUp(transaction).afterCommit(TestedSender.event("a", 1)))
+        .doesNotThrowAnyException();
   }
 }

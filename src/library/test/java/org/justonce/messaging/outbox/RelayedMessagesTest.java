@@ -18,6 +18,7 @@ import jakarta.jms.TextMessage;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.HashMap;
@@ -28,6 +29,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.justonce.fixture.OnPostgres;
 import org.justonce.fixture.Proxies;
 import org.justonce.fixture.TestDatabase;
@@ -37,6 +39,7 @@ import org.justonce.messaging.OutboxMessage;
 import org.justonce.messaging.StoredEvent;
 import org.justonce.messaging.TestedMessaging;
 import org.justonce.messaging.VmBroker;
+import org.justonce.messaging.WaitingEvent;
 import org.justonce.messaging.jms.TransactedSender;
 import org.justonce.platform.Database;
 import org.justonce.sql.StoredInstant;
@@ -75,16 +78,13 @@ class RelayedMessagesTest {
   }
 
   private Relay relayOn(ConnectionFactory factory) {
+    return relayOn(factory, Optional.empty(), 10);
+  }
+
+  private Relay relayOn(ConnectionFactory factory, Optional<String> topic, int batch) {
     TransactedSender sender = new TransactedSender(factory, "_AMQ_DUPL_ID", true);
     return new Relay(
-        "relay",
-        rows,
-        new Database(),
-        sender,
-        Optional.empty(),
-        Duration.ofMinutes(10),
-        10,
-        new Pace());
+        "relay", rows, new Database(), sender, topic, Duration.ofMinutes(10), batch, new Pace());
   }
 
   private String send(OutboxMessage message) {
@@ -220,6 +220,42 @@ class RelayedMessagesTest {
     broker.refuseNothing();
     relay.run();
     assertThat(arrived()).containsExactly("second");
+  }
+
+  /** More batches than a pass has, each of which is due again as soon as it was rejected. */
+  @Test
+  @Timeout(120)
+  void aLargeBacklogOfRejectedMessagesKeepsNoOtherBack(TestDatabase database) {
+    rows =
+        new OutboxRows(database) {
+          @Override
+          public void rest(String owner, Collection<WaitingEvent> heads) {
+            release(owner, heads);
+          }
+        };
+    broker.refuse("lost");
+    for (int i = 0; i < 52; i++) {
+      send(OutboxMessage.to(orders).property("id", "lost"));
+    }
+    send(OutboxMessage.to(orders).text("last"));
+
+    relayOn(broker.factory(), Optional.empty(), 1).run();
+
+    assertThat(arrived()).containsExactly("last");
+  }
+
+  @Test
+  void aMissingTopicHoldsUpOnlyItsEvents() {
+    broker.neverCreate("missing");
+    rows.append("e1", "a", 1);
+    send(ordered("first"));
+    relay = relayOn(broker.factory(), Optional.of("missing"), 10);
+
+    relay.run();
+
+    assertThat(arrived()).containsExactly("first");
+    assertThat(rows.find("e1").lastError()).contains("no topic with name missing");
+    assertThat(relay.reachesBroker()).isFalse();
   }
 
   @Test
