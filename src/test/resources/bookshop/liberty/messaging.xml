@@ -12,7 +12,7 @@
     <queue id="DLQ"/>
   </messagingEngine>
 
-  <jmsQueueConnectionFactory jndiName="jms/bookshop"><properties.wasJms/></jmsQueueConnectionFactory>
+  <jmsConnectionFactory jndiName="jms/bookshop"><properties.wasJms persistentMapping="AssuredPersistent"/></jmsConnectionFactory>
   <jmsQueue id="shipments" jndiName="jms/shipments"><properties.wasJms queueName="bookshop.shipments"/></jmsQueue>
   <!-- one session, since this engine has no message groups -->
   <jmsActivationSpec id="bookshop/ShipmentListener"><properties.wasJms destinationRef="shipments" maxConcurrency="1"/></jmsActivationSpec>

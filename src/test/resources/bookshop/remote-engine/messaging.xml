@@ -6,8 +6,11 @@
   </featureManager>
 
   <variable name="engine" value="127.0.0.1:${justonce.broker.port}:BootstrapBasicMessaging"/>
-  <jmsConnectionFactory jndiName="jms/bookshop"><properties.wasJms remoteServerAddress="${engine}"/></jmsConnectionFactory>
-  <jmsQueue id="shipments" jndiName="jms/shipments"><properties.wasJms queueName="bookshop.shipments"/></jmsQueue>
+  <jmsQueueConnectionFactory jndiName="jms/bookshop">
+    <properties.wasJms remoteServerAddress="${engine}"/>
+  </jmsQueueConnectionFactory>
+  <!-- the outbox ignores this delivery mode -->
+  <jmsQueue id="shipments" jndiName="jms/shipments"><properties.wasJms queueName="bookshop.shipments" deliveryMode="NonPersistent"/></jmsQueue>
   <jmsActivationSpec id="bookshop/ShipmentListener">
     <properties.wasJms remoteServerAddress="${engine}" destinationRef="shipments" maxConcurrency="1" retryInterval="1s"/>
   </jmsActivationSpec>

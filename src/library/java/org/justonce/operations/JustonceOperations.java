@@ -60,6 +60,7 @@ public abstract class JustonceOperations {
       @QueryParam("order") String order,
       @BeanParam PageRequest page) {
     operator(caller);
+    page.requireNoFiltersBut("state", "stream", "type", "order");
     return outbox()
         .list(bean(OutboxEvents.class)::list, new OutboxSearch(state, stream, type, order), page);
   }
@@ -119,6 +120,7 @@ public abstract class JustonceOperations {
       @QueryParam("state") String state,
       @BeanParam PageRequest page) {
     operator(caller);
+    page.requireNoFiltersBut("tenant", "key", "state");
     String ofTenant = QueryParameter.text("tenant", tenant);
     RecordFilter filter =
         new RecordFilter(
@@ -165,6 +167,7 @@ public abstract class JustonceOperations {
       @QueryParam("messageId") String messageId,
       @BeanParam PageRequest page) {
     operator(caller);
+    page.requireNoFiltersBut("queue", "messageId");
     return deadLetters(queue).list(messageId, page);
   }
 

@@ -41,9 +41,12 @@ record Operator(String name) {
           CommonProblem.FORBIDDEN,
           "Nobody may call this resource until its class has @RolesAllowed.");
     }
-    if (!CallerTenant.isNamed(caller.getUserPrincipal())
-        || roles.stream().noneMatch(caller::isUserInRole)) {
-      throw new ProblemException(CommonProblem.FORBIDDEN, "Log in as an operator.");
+    if (!CallerTenant.isNamed(caller.getUserPrincipal())) {
+      throw new ProblemException(
+          CommonProblem.FORBIDDEN, "The server has not logged the caller in.");
+    }
+    if (roles.stream().noneMatch(caller::isUserInRole)) {
+      throw new ProblemException(CommonProblem.FORBIDDEN, "The caller lacks the operators' role.");
     }
     return new Operator(caller.getUserPrincipal().getName());
   }
@@ -82,7 +85,10 @@ record Operator(String name) {
       throw new ProblemException(
           Problem.validation(
               List.of(
-                  new FieldError("reason", "required", "must be a string, and the only field"))));
+                  new FieldError(
+                      "reason",
+                      "required",
+                      "must be a string that is not blank, and the only field"))));
     }
     return new Change(this, reason);
   }

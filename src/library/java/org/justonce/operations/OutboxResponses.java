@@ -88,7 +88,7 @@ public class OutboxResponses {
       case BEHIND_ANOTHER ->
           Problem.of(
                   MessagingProblem.OUTBOX_EVENT_BEHIND_ANOTHER,
-                  "An earlier event of this stream is waiting.")
+                  "An earlier event of this stream is waiting. List the stream with order=OLDEST.")
               .toResponse();
       case CLAIMED -> claimed();
       case UNKNOWN -> notFound();
@@ -144,7 +144,9 @@ public class OutboxResponses {
   }
 
   private static Response notFound() {
-    return Problem.of(MessagingProblem.OUTBOX_EVENT_NOT_FOUND, "No event has this id.")
+    return Problem.of(
+            MessagingProblem.OUTBOX_EVENT_NOT_FOUND,
+            "No event has this id, or it can no longer be sent.")
         .toResponse();
   }
 }

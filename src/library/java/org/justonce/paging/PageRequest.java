@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 
 /** The paging parameters of a list of the API, as a {@code BeanParam}. */
 public class PageRequest {
@@ -20,6 +21,16 @@ public class PageRequest {
   private String after;
 
   @Context private UriInfo uri;
+
+  /**
+   * Rejects a parameter that is neither for paging nor one of these, as it would filter nothing.
+   */
+  public void requireNoFiltersBut(String... filters) {
+    List<String> known = Stream.concat(Stream.of(filters), Stream.of("limit", "after")).toList();
+    if (!known.containsAll(uri.getQueryParameters().keySet())) {
+      throw QueryParameter.invalid("This list takes only the parameters " + known + ".");
+    }
+  }
 
   /** Returns the cursor; null for the first page. See {@link QueryParameter#cursor}. */
   public <C> C after(Function<String, Optional<C>> decode) {

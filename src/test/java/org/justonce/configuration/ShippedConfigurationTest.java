@@ -66,7 +66,7 @@ class ShippedConfigurationTest {
           new Replacement(
               "tests hold requests and locks, however slow the machine is",
               VALUES,
-              "idempotency.admission-wait idempotency.lease db.lock.timeout *.timeout"),
+              "idempotency.admission-wait idempotency.lease db.lock.timeout db.socket.seconds *.timeout"),
           new Replacement(
               "the gateway's tests reach the limits and the store",
               VALUES,

@@ -7,9 +7,15 @@ import jakarta.jms.TemporaryQueue;
 import jakarta.jms.TemporaryTopic;
 import jakarta.jms.Topic;
 import java.util.Objects;
+import java.util.regex.Pattern;
 
 /** Finds the address under which a later session reaches the same JMS destination. */
 public final class DestinationNames {
+
+  /** The option of Open Liberty's or IBM MQ's URI that overrides a sender's delivery mode. */
+  private static final Pattern DELIVERY_MODE =
+      Pattern.compile(
+          "(?<=[?&])(?:deliveryMode|persistence)=[^&]*&|[?&](?:deliveryMode|persistence)=[^&]*$");
 
   private DestinationNames() {}
 
@@ -40,9 +46,13 @@ public final class DestinationNames {
 
   /**
    * IBM's providers have more in a destination than its name, such as the topic space or the queue
-   * manager. Only their URI has it all, and their sessions take it in place of a name.
+   * manager. Only their URI has it all, and their sessions take it in place of a name. Its delivery
+   * mode is left out, because the broker could lose a non-persistent message that is marked as
+   * sent.
    */
   private static String wholeName(Destination destination, String name) {
-    return destination.getClass().getName().startsWith("com.ibm.") ? destination.toString() : name;
+    return destination.getClass().getName().startsWith("com.ibm.")
+        ? DELIVERY_MODE.matcher(destination.toString()).replaceAll("")
+        : name;
   }
 }

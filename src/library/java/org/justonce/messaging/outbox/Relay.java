@@ -290,7 +290,7 @@ final class Relay {
       TransactedSender.Rejection<WaitingEvent> first = refused.get(0);
       String text =
           "The broker refuses events, for example %s (%s): %s. Later events of the same streams wait"
-              .formatted(first.item().id(), first.item().type(), first.reason());
+              .formatted(first.item().id(), first.item().type(), describe(first.reason()));
       first
           .item()
           .trace()

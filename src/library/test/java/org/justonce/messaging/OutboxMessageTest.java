@@ -101,6 +101,17 @@ class OutboxMessageTest {
     assertThat(stored).isEqualTo(queue);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"", "&targetClient=1", "&priority=3&targetClient=1"})
+  void aDestinationCannotMakeAMessageNonPersistent(String otherOptions) throws JMSException {
+    MQQueue queue = new MQQueue("queue:///ORDERS?persistence=1" + otherOptions);
+
+    MQQueue stored = new MQQueue(OutboxMessage.to(queue).withId("1").destination().name());
+
+    queue.setPersistence(WMQConstants.WMQ_PER_APP);
+    assertThat(stored).isEqualTo(queue);
+  }
+
   @Test
   void aMessageIdAndAGroupOfTheSenderAreKept() {
     OutboxMessage message =

@@ -112,8 +112,7 @@ class TwoHostsCrashIT {
               killBroker,
               this::killShopBeforeItMarks,
               killDatabase,
-              () -> kill(warehouse),
-              killBroker)) {
+              () -> killWarehouseAndThen(killBroker))) {
         awaitMoreShipments();
         fault.run();
       }
@@ -122,8 +121,8 @@ class TwoHostsCrashIT {
 
       List<Integer> counts = orders.stream().map(Rivals::result).toList();
       await().atMost(PATIENCE).until(() -> count(shop, "outbox WHERE sent_at IS NULL") == 0);
-      await().atMost(PATIENCE).until(() -> count(warehouse, "inbox") >= count(shop, "outbox"));
       for (int i = 0; i < CUSTOMERS.size(); i++) {
+        awaitShipment(CUSTOMERS.get(i), counts.get(i));
         assertEachBookOnceAndInOrder(shop, CUSTOMERS.get(i), "ordered", counts.get(i));
         assertEachBookOnceAndInOrder(warehouse, CUSTOMERS.get(i), "shipped", counts.get(i));
       }
@@ -168,16 +167,28 @@ class TwoHostsCrashIT {
     shop.awaitServing();
   }
 
-  private static void kill(Bookshop host) {
-    host.server().kill();
-    host.server().launch();
-    host.awaitServing();
+  /**
+   * The broker is killed while it has the only copy of messages that the shop has marked as sent.
+   */
+  private void killWarehouseAndThen(Runnable killBroker) {
+    warehouse.server().kill();
+    long goal = count(shop, "outbox") + SHIPMENTS_BETWEEN_FAULTS;
+    await().atMost(PATIENCE).until(() -> count(shop, "outbox WHERE sent_at IS NOT NULL") >= goal);
+    killBroker.run();
+    warehouse.server().launch();
+    warehouse.awaitServing();
   }
 
   /** Waits until the warehouse has shipped books that are not even ordered yet. */
   private void awaitMoreShipments() {
     long goal = count(shop, "outbox") + SHIPMENTS_BETWEEN_FAULTS;
     await().atMost(PATIENCE).until(() -> count(warehouse, "inbox") >= goal);
+  }
+
+  private void awaitShipment(String customer, int book) {
+    await()
+        .atMost(PATIENCE)
+        .until(() -> warehouse.lines(customer, "shipped").contains("shipped " + book));
   }
 
   private static long count(Bookshop host, String rows) {

@@ -27,6 +27,7 @@ import org.justonce.it.rig.OpenApiDocument;
 import org.justonce.it.rig.OpenApiValidator;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
+import org.justonce.operations.JustonceOperations;
 
 /** What the server publishes about itself is what it does. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -47,6 +48,8 @@ class DocumentationIT {
 
   private static List<JavaMethod> readResourceMethods() {
     return ProductSources.classes().stream()
+        // Only other hosts mount it.
+        .filter(type -> !type.isEquivalentTo(JustonceOperations.class))
         .flatMap(type -> type.getMethods().stream())
         .filter(method -> method.isMetaAnnotatedWith(HttpMethod.class))
         .toList();

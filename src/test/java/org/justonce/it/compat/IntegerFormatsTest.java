@@ -26,7 +26,7 @@ class IntegerFormatsTest {
       Pattern.compile(
           """
           .*(Line|/lines/items)/properties/(quantity|returnedQuantity)
-          |.*/properties/(status|sequence|priority|attempt|tries|times|deliveryCount|redriven
+          |.*/properties/(status|sequence|priority|attempts?|tries|times|deliveryCount|redriven
             |durationMs|bodyBytes|payloadBytes|textLength|unreadable
             |row|headerRow|rowsRead|rowsApplied|made|changed|unchanged|wrong|skipped)""",
           Pattern.COMMENTS);

@@ -14,7 +14,7 @@ class ObjectMessageExampleTest {
   void theManualShowsTheTestedListener() throws IOException {
     String example =
         Files.readString(Path.of("src/docs/reference/library.md"))
-            .split("### Object messages", -1)[1]
+            .split("### Other kinds of message", -1)[1]
             .split("```(java)?", -1)[1];
     assertThat(Files.readString(Path.of("src/test/java/org/example/stock/jms/Scans.java")))
         .containsIgnoringWhitespaces(example);

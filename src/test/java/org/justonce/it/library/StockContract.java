@@ -146,6 +146,8 @@ abstract class StockContract {
 
     assertThat(list.send().status()).isIn(401, 403);
     assertThat(list.header("User", "clerk").send().status()).isEqualTo(403);
+    assertThat(defaultDeployment.asOperator("GET", "/ops/outbox-events?destination=a").summary())
+        .isEqualTo("400 invalid-parameter");
     defaultDeployment.post("/parcels/topic", "AB").send();
     assertThat(defaultDeployment.asOperator("GET", "/ops/outbox-events?type=message").items())
         .anyMatch(message -> message.getString("destination").startsWith("topic:"));
