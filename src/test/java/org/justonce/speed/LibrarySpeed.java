@@ -97,8 +97,8 @@ class LibrarySpeed {
           (work, baselines) ->
               baselines.forEach(
                   baseline ->
-                      System.out.println(
-                          rounds.throughput(work + " " + rows, baseline + " " + rows))));
+                      System.out.print(
+                          rounds.throughput(work + " " + rows, baseline + " " + rows).line())));
     }
   }
 
