@@ -16,6 +16,7 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.AppServer;
 import org.justonce.it.rig.ServerKind;
 import org.justonce.it.rig.ServerSetup;
@@ -66,6 +67,15 @@ abstract class EarContract extends StockContract {
     await()
         .atMost(AppServer.START)
         .untilAsserted(() -> assertThat(server.log().substring(before)).contains(reason));
+  }
+
+  /** The brokers of these servers do not create a queue that a client names. */
+  @Test
+  void aDeadLetterQueueOfAnotherNameIsNotTakenForAnOutage() {
+    Answer list = defaultDeployment.asOperator("GET", "/ops/dead-letters");
+
+    assertThat(list.summary()).as(list.text()).isEqualTo("503 dead-letter-queue-missing");
+    assertThat(list.text()).contains("nowhere", "justonce.messages.dead-letter-queue");
   }
 
   @Test

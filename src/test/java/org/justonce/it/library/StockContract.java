@@ -133,14 +133,6 @@ abstract class StockContract {
   }
 
   @Test
-  void aDeadLetterQueueOfAnotherNameIsNotTakenForAnOutage() {
-    Answer list = defaultDeployment.asOperator("GET", "/ops/dead-letters");
-
-    assertThat(list.summary()).as(list.text()).isEqualTo("503 dead-letter-queue-missing");
-    assertThat(list.text()).contains("nowhere", "justonce.messages.dead-letter-queue");
-  }
-
-  @Test
   void onlyOperatorsSeeTheOutbox() {
     Call list = defaultDeployment.call("GET", "/ops/outbox-events", "");
 
