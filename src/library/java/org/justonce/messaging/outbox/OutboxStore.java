@@ -26,12 +26,8 @@ public class OutboxStore {
 
   private record Last(int sequence, boolean isSent) {}
 
-  private static final SqlQuery<Last> LAST =
-      new SqlQuery<>(
-          """
-          SELECT sequence, sent_at FROM outbox
-          WHERE stream = ? AND sequence = (SELECT MAX(sequence) FROM outbox WHERE stream = ?)""",
-          row -> new Last(row.getInt(1), row.getTimestamp(2) != null));
+  private static final String LAST_FIRST =
+      "SELECT sequence, sent_at FROM outbox WHERE stream = ? ORDER BY sequence DESC";
 
   private static final SqlQuery<Boolean> ONE =
       new SqlQuery<>("SELECT id FROM outbox WHERE stream = ? AND sequence = ?", _ -> true);
@@ -70,20 +66,34 @@ public class OutboxStore {
   }
 
   /**
-   * Locks the last row if it is sent. Otherwise the purge could delete it before this transaction
-   * commits, and another would begin the stream again at 1. The relay needs no sent row.
+   * Searches without waiting. On Derby, the loser of a number keeps a lock on the winner's row, so
+   * senders that waited for earlier rows could deadlock.
    */
   private int lastSequence(String stream) {
     while (true) {
-      List<Last> found = database.read(LAST, stream, stream);
+      List<Last> found =
+          database.readWithoutWaiting(
+              LAST_FIRST + database.firstRows(1),
+              row -> new Last(row.getInt(1), row.getTimestamp(2) != null),
+              stream);
       if (found.isEmpty()) {
         return 0;
       }
-      Last last = found.getFirst();
-      if (!last.isSent() || !database.lock(ONE, stream, last.sequence()).isEmpty()) {
-        return last.sequence();
+      if (stays(stream, found.getFirst())) {
+        return found.getFirst().sequence();
       }
     }
+  }
+
+  /**
+   * Locks the row if it is sent. Otherwise the purge could delete it before this transaction
+   * commits, and another would begin the stream again at 1. The relay needs no sent row. Derby may
+   * have shown a row that is not committed, whose transaction is then waited for.
+   */
+  private boolean stays(String stream, Last last) {
+    return last.isSent()
+        ? !database.lock(ONE, stream, last.sequence()).isEmpty()
+        : database.hasSnapshots() || !database.read(ONE, stream, last.sequence()).isEmpty();
   }
 
   /** Returns the statement that inserts the event. The caller runs it in this transaction. */

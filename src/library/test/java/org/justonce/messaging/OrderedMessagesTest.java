@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.justonce.dialect.PurgeRule;
 import org.justonce.fixture.OnEachDatabase;
@@ -93,7 +94,7 @@ class OrderedMessagesTest {
     assertThat(rows.find(commit("7")).sequence()).isEqualTo(2);
   }
 
-  @Test
+  @RepeatedTest(5)
   void concurrentSendersTakeTurns() {
     List<List<String>> pairs =
         threads.race(6, () -> transactions.commit(() -> List.of(send("7"), send("7"))));
