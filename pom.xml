@@ -252,8 +252,6 @@
             <parameter>
               <accessModifier>protected</accessModifier>
               <onlyModified>true</onlyModified>
-              <!-- on the upgrade page: the record has more components -->
-              <excludes><exclude>org.justonce.messaging.StoredEvent#StoredEvent(java.lang.String,java.lang.String,int,java.lang.String,org.justonce.messaging.StoredEvent$State,java.lang.String,java.time.Instant,java.time.Instant,java.time.Instant,java.time.Instant)</exclude></excludes>
               <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
               <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
             </parameter>

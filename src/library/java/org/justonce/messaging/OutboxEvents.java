@@ -8,6 +8,7 @@ import jakarta.transaction.Transactional;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,8 +27,7 @@ public class OutboxEvents {
   private static final String COLUMNS =
       """
       SELECT e.id, e.stream, e.sequence, e.type, e.created_at, e.sent_at, e.parked_at,
-        CASE WHEN NOT %s THEN e.claimed_by END, e.claimed_until, CURRENT_TIMESTAMP,
-        e.destination, e.attempts, e.last_error, e.dropped
+        CASE WHEN NOT %s THEN e.claimed_by END, e.claimed_until, CURRENT_TIMESTAMP, e.dropped
       FROM outbox e"""
           .formatted(EventOwner.IS_UNCLAIMED);
 
@@ -120,7 +120,7 @@ public class OutboxEvents {
     boolean claimed =
         row[7] != null && claimedUntil != null && claimedUntil.isAfter(instant(row[9]));
     StoredEvent.State state =
-        row[13] instanceof String dropped
+        row[10] instanceof String dropped
             ? StoredEvent.State.valueOf(dropped)
             : state(sentAt, parkedAt, claimed);
     boolean beingSent = state == StoredEvent.State.BEING_SENT;
@@ -134,10 +134,7 @@ public class OutboxEvents {
         beingSent ? claimedUntil : null,
         instant(row[4]),
         state == StoredEvent.State.SENT ? sentAt : null,
-        parkedAt,
-        (String) row[10],
-        row[11] instanceof Number attempts ? attempts.intValue() : 0,
-        (String) row[12]);
+        parkedAt);
   }
 
   private static StoredEvent.State state(Instant sentAt, Instant parkedAt, boolean claimed) {
@@ -172,6 +169,30 @@ public class OutboxEvents {
   private Optional<StoredEvent> byId(String id, String end) {
     return read(new ListQuery(COLUMNS).andAll("e.id = ?", List.of(id)), end, 1).stream()
         .findFirst();
+  }
+
+  /**
+   * Returns the destination and the failed attempts of these events, by their ids. An event that
+   * has been purged meanwhile is left out. Transaction: required.
+   *
+   * @throws jakarta.persistence.PersistenceException 503, when the store fails
+   */
+  @Transactional
+  public Map<String, StoredEvent.Sending> sending(List<StoredEvent> events) {
+    if (events.isEmpty()) {
+      return Map.of();
+    }
+    return new ListQuery("SELECT e.id, e.destination, e.attempts, e.last_error FROM outbox e")
+            .and("e.id IN (?)", events.stream().map(StoredEvent::id).toList())
+            .rows(
+                database,
+                row ->
+                    Map.entry(
+                        row.getString(1),
+                        new StoredEvent.Sending(row.getString(2), row.getInt(3), row.getString(4))),
+                events.size())
+            .stream()
+            .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
   /**

@@ -16,9 +16,6 @@ import org.justonce.messaging.outbox.EventOwner;
  * @param sentAt when a relay has noted that the broker has it; null before that, and if it was
  *     dropped
  * @param parkedAt since when it is parked; null when it is not
- * @param destination such as {@code queue:orders}; null for {@code justonce.outbox.topic}
- * @param attempts how often a relay has failed to send it
- * @param lastError why the last of these attempts failed; null if none has
  */
 public record StoredEvent(
     String id,
@@ -30,10 +27,7 @@ public record StoredEvent(
     Instant claimedUntil,
     Instant createdAt,
     Instant sentAt,
-    Instant parkedAt,
-    String destination,
-    int attempts,
-    String lastError) {
+    Instant parkedAt) {
 
   /** Whether it is still to be sent, now or after a retry. */
   public boolean isPending() {
@@ -84,6 +78,15 @@ public record StoredEvent(
       return condition;
     }
   }
+
+  /**
+   * Where an event goes, and how sending it has failed so far.
+   *
+   * @param destination such as {@code queue:orders}; null for {@code justonce.outbox.topic}
+   * @param attempts how often a relay has failed to send it
+   * @param lastError why the last of these attempts failed; null if none has
+   */
+  public record Sending(String destination, int attempts, String lastError) {}
 
   /**
    * How the body looks from outside.

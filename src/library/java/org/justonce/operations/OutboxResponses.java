@@ -4,9 +4,10 @@ import static org.justonce.text.SharedJson.JSON;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.json.JsonObjectBuilder;
+import jakarta.json.JsonObject;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.justonce.messaging.EventFilter;
@@ -16,6 +17,7 @@ import org.justonce.messaging.EventParking.Retry;
 import org.justonce.messaging.MessagingProblem;
 import org.justonce.messaging.OutboxEvents;
 import org.justonce.messaging.StoredEvent;
+import org.justonce.messaging.StoredEvent.Sending;
 import org.justonce.messaging.jms.Destinations;
 import org.justonce.messaging.outbox.OutboxRelay;
 import org.justonce.paging.PageRequest;
@@ -31,6 +33,9 @@ import org.justonce.text.NullableText;
 @ApplicationScoped
 public class OutboxResponses {
 
+  /** Of an event that is deleted between two reads. It stays, since it may end a page. */
+  private static final Sending PURGED = new Sending(null, 0, null);
+
   @Inject private OutboxEvents events;
   @Inject private OutboxRelay relay;
 
@@ -45,9 +50,9 @@ public class OutboxResponses {
     EventFilter filter = search.filter();
     String after = page.after(QueryParameter::idCursor);
     return page.respond(
-        limit -> listing.page(filter, order, after, limit),
-        event -> json(event).build(),
-        StoredEvent::id);
+        limit -> json(listing.page(filter, order, after, limit)),
+        Function.identity(),
+        event -> event.getString("id"));
   }
 
   /** 200 with the event, and the size and hash of its payload; 404. */
@@ -97,39 +102,47 @@ public class OutboxResponses {
 
   private Response whole(StoredEvent event, StoredEvent.Payload payload) {
     return Success.ok(
-        json(event)
+        JSON.createObjectBuilder(json(List.of(event)).getFirst())
             .add("waitsFor", NullableText.of(events.waitsFor(event)))
             .add("payloadBytes", payload.bytes())
             .add("payloadSha256", payload.sha256()));
   }
 
-  private JsonObjectBuilder json(StoredEvent event) {
+  private List<JsonObject> json(List<StoredEvent> page) {
+    Map<String, Sending> sending = events.sending(page);
+    return page.stream()
+        .map(event -> json(event, sending.getOrDefault(event.id(), PURGED)))
+        .toList();
+  }
+
+  private JsonObject json(StoredEvent event, Sending sending) {
     return JSON.createObjectBuilder()
         .add("id", event.id())
         .add("stream", event.stream())
         .add("sequence", event.sequence())
         .add("type", event.type())
         .add("state", event.state().name())
-        .add("destination", NullableText.of(destinationOf(event)))
-        .add("attempts", event.attempts())
-        .add("lastError", NullableText.of(lastErrorOf(event)))
+        .add("destination", NullableText.of(destinationOf(sending)))
+        .add("attempts", sending.attempts())
+        .add("lastError", NullableText.of(lastErrorOf(event, sending)))
         .add("claimedBy", NullableText.of(event.claimedBy()))
         .add("claimedUntil", NullableText.of(event.claimedUntil()))
         .add("createdAt", event.createdAt().toString())
         .add("sentAt", NullableText.of(event.sentAt()))
-        .add("parkedAt", NullableText.of(event.parkedAt()));
+        .add("parkedAt", NullableText.of(event.parkedAt()))
+        .build();
   }
 
-  private static Optional<String> destinationOf(StoredEvent event) {
-    return Optional.ofNullable(event.destination())
+  private static Optional<String> destinationOf(Sending sending) {
+    return Optional.ofNullable(sending.destination())
         .or(() -> Destinations.configured().topic().map("topic:"::concat));
   }
 
   /** A relay that cannot reach the broker makes no attempts, so its own failure is the reason. */
-  private String lastErrorOf(StoredEvent event) {
+  private String lastErrorOf(StoredEvent event, Sending sending) {
     return event.state() == StoredEvent.State.WAITING
-        ? relay.failure().orElse(event.lastError())
-        : event.lastError();
+        ? relay.failure().orElse(sending.lastError())
+        : sending.lastError();
   }
 
   private static Optional<String> wellFormed(String id) {

@@ -80,7 +80,7 @@ class OrderedMessagesTest {
             List.of(ids.get(1)),
             List.of(ids.get(2)),
             List.of(unordered));
-    assertThat(rows.find(unordered).destination()).isEqualTo("topic:news");
+    assertThat(rows.sending(unordered).destination()).isEqualTo("topic:news");
     EventFilter byKey = new EventFilter(null, "key:" + longKey + "b", null);
     assertThat(rows.list(byKey, OutboxEvents.Order.OLDEST, null, 10)).containsExactly(ids.get(2));
   }

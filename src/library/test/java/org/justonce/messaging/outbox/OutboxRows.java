@@ -80,6 +80,11 @@ public class OutboxRows extends OutboxClaims {
     return database.commit(em -> TestedMessaging.events(em).find(id)).orElseThrow();
   }
 
+  public StoredEvent.Sending sending(String id) {
+    List<StoredEvent> event = List.of(find(id));
+    return database.commit(em -> TestedMessaging.events(em).sending(event)).get(id);
+  }
+
   /** The ids of a page. */
   public List<String> list(EventFilter filter, OutboxEvents.Order order, String after, int limit) {
     return database.commit(

@@ -210,8 +210,8 @@ class RelayedMessagesTest {
     relay.run();
     relay.run();
 
-    StoredEvent stuck = rows.find(id);
-    assertThat(stuck.state()).isEqualTo(StoredEvent.State.WAITING);
+    StoredEvent.Sending stuck = rows.sending(id);
+    assertThat(rows.find(id).state()).isEqualTo(StoredEvent.State.WAITING);
     assertThat(stuck.destination()).isEqualTo("queue:orders");
     assertThat(stuck.attempts()).isEqualTo(2);
     assertThat(stuck.lastError()).contains("refused");
@@ -254,7 +254,7 @@ class RelayedMessagesTest {
     relay.run();
 
     assertThat(arrived()).containsExactly("first");
-    assertThat(rows.find("e1").lastError()).contains("no topic with name missing");
+    assertThat(rows.sending("e1").lastError()).contains("no topic with name missing");
     assertThat(relay.reachesBroker()).isFalse();
   }
 
@@ -274,8 +274,8 @@ class RelayedMessagesTest {
 
     assertThatThrownBy(relayOn(failing)::run).isInstanceOf(JMSRuntimeException.class);
 
-    assertThat(rows.find(id).attempts()).isOne();
-    assertThat(rows.find(id).lastError()).contains("no route");
+    assertThat(rows.sending(id).attempts()).isOne();
+    assertThat(rows.sending(id).lastError()).contains("no route");
   }
 
   @Test
