@@ -65,7 +65,6 @@
             <include>org/justonce/idempotency/FailFastSetting.java</include>
             <include>org/justonce/idempotency/FailFastSwitch.java</include>
             <include>org/justonce/idempotency/Idempotent.java</include>
-            <include>org/justonce/idempotency/KeyInUseException.java</include>
             <include>org/justonce/idempotency/Once.java</include>
             <include>org/justonce/idempotency/ShownOnce.java</include>
             <include>org/justonce/library/LibraryFeature.java</include>
@@ -101,9 +100,7 @@
             <include>org/justonce/platform/ProblemException.java</include>
             <include>org/justonce/platform/ProblemType.java</include>
             <include>org/justonce/platform/RequestContextFilter.java</include>
-            <include>org/justonce/testing/InMemoryInbox.java</include>
-            <include>org/justonce/testing/InMemoryOnce.java</include>
-            <include>org/justonce/testing/InMemoryReceiver.java</include>
+            <include>org/justonce/testing/InMemory.java</include>
             <include>org/justonce/testing/RecordingOutbox.java</include>
             <include>org/justonce/testing/TestMessages.java</include>
           </sourceFileIncludes>

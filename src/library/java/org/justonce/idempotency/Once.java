@@ -60,6 +60,17 @@ public class Once {
     void run() throws E;
   }
 
+  /** Another call with the same key is still running. Nothing was run or stored. */
+  public static class KeyInUseException extends RuntimeException {
+
+    private static final long serialVersionUID = 1L;
+
+    /** For a key of the given scope. The key itself is left out, as it may name a person. */
+    public KeyInUseException(String scope) {
+      super("A call with this key is still running in the scope " + scope + ". Try again later.");
+    }
+  }
+
   /**
    * Runs the effect unless the key has a result, and returns the key's result.
    *
@@ -123,7 +134,7 @@ public class Once {
     return hasRun.get();
   }
 
-  /** Internal: where {@link org.justonce.testing.InMemoryOnce} replaces the database. */
+  /** Internal: where {@link org.justonce.testing.InMemory#once()} replaces the database. */
   protected byte[] resultOf(String scope, String key, Duration retention, Supplier<byte[]> effect) {
     return results.findOrStore(scope, key, retention, effect);
   }

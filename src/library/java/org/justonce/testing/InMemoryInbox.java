@@ -10,12 +10,9 @@ import org.justonce.messaging.MessageIdReusedException;
 
 /** An {@link Inbox} that remembers in memory which messages have taken effect. */
 @Vetoed
-public class InMemoryInbox extends Inbox {
+final class InMemoryInbox extends Inbox {
 
   private final Map<List<String>, String> bodiesByConsumerAndId = new HashMap<>();
-
-  /** One that has seen no message. */
-  public InMemoryInbox() {}
 
   @Override
   public void once(Delivery delivery, Runnable effect, Runnable onDuplicate) {

@@ -10,28 +10,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.justonce.idempotency.KeyInUseException;
 import org.justonce.idempotency.Once;
+import org.justonce.idempotency.Once.KeyInUseException;
 
-/**
- * A {@link Once} that keeps its results in memory. They pass through JSON-B as on a server, so a
- * test also shows whether your result type can be stored.
- */
+/** A {@link Once} that keeps its results in memory. */
 @Vetoed
-public class InMemoryOnce extends Once {
+final class InMemoryOnce extends Once {
 
   private final InstantSource clock;
   private final Map<List<String>, byte[]> resultsByKey = new HashMap<>();
   private final Map<List<String>, Instant> expiriesByKey = new HashMap<>();
   private final Set<List<String>> running = new HashSet<>();
 
-  /** One whose results expire by the system's clock. */
-  public InMemoryOnce() {
-    this(InstantSource.system());
-  }
-
-  /** One whose results expire by the given clock. */
-  public InMemoryOnce(InstantSource clock) {
+  InMemoryOnce(InstantSource clock) {
     this.clock = clock;
   }
 

@@ -11,17 +11,11 @@ import org.justonce.messaging.incoming.ExpectedMessages;
 import org.justonce.messaging.incoming.ReceivedMessage;
 import org.justonce.messaging.incoming.UnreadableMessageHint;
 
-/**
- * An {@link IdempotentReceiver} that remembers in memory which messages have taken effect. To test
- * a redelivery, pass the same message again.
- */
+/** An {@link IdempotentReceiver} that remembers in memory which messages have taken effect. */
 @Vetoed
-public class InMemoryReceiver extends IdempotentReceiver {
+final class InMemoryReceiver extends IdempotentReceiver {
 
   private final InMemoryInbox seen = new InMemoryInbox();
-
-  /** One that has seen no message. */
-  public InMemoryReceiver() {}
 
   @Override
   public void receive(

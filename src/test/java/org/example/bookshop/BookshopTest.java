@@ -6,8 +6,7 @@ import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.justonce.testing.InMemoryOnce;
-import org.justonce.testing.InMemoryReceiver;
+import org.justonce.testing.InMemory;
 import org.justonce.testing.RecordingOutbox;
 import org.justonce.testing.TestMessages;
 
@@ -34,7 +33,7 @@ class BookshopTest {
     orders.shipments = TestMessages.queue("bookshop.shipments");
     ShipmentListener listener = new ShipmentListener();
     listener.ledger = ledger;
-    listener.receiver = new InMemoryReceiver();
+    listener.receiver = InMemory.receiver();
 
     orders.order("ann", "Emma");
     outbox.sent().forEach(listener::onMessage);
@@ -47,7 +46,7 @@ class BookshopTest {
   void aMonthHasOneInvoice() {
     Invoices invoices = new Invoices();
     invoices.ledger = ledger;
-    invoices.once = new InMemoryOnce();
+    invoices.once = InMemory.once();
     YearMonth january = YearMonth.of(2027, 1);
 
     assertThat(invoices.issue("ann", january)).isEqualTo(invoices.issue("ann", january));

@@ -15,7 +15,7 @@ import org.justonce.commitwatch.CommitGuard;
 import org.justonce.commitwatch.EffectTransaction;
 import org.justonce.dialect.SqlFailures;
 import org.justonce.dialect.StoreFailure;
-import org.justonce.idempotency.KeyInUseException;
+import org.justonce.idempotency.Once.KeyInUseException;
 import org.justonce.idempotency.RecordId;
 import org.justonce.idempotency.claim.IdempotencyStore.ClaimResult;
 import org.justonce.idempotency.key.Fingerprint;

@@ -23,6 +23,7 @@ import org.justonce.fixture.OnEachDatabase;
 import org.justonce.fixture.Rivals;
 import org.justonce.fixture.TestDatabase;
 import org.justonce.fixture.Transactions;
+import org.justonce.idempotency.Once.KeyInUseException;
 import org.justonce.idempotency.claim.StoredResults;
 
 /** Tests that code runs once per key. Its effect is a row in the table {@code product}. */

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
-import org.justonce.idempotency.KeyInUseException;
 import org.justonce.idempotency.Once;
+import org.justonce.idempotency.Once.KeyInUseException;
 import org.justonce.messaging.Delivery;
 import org.justonce.messaging.DeliveryFailedException;
 import org.justonce.messaging.IdempotentReceiver;
@@ -30,7 +30,7 @@ class DoublesTest {
   private static final Duration DAY = Duration.ofDays(1);
 
   private final RecordingOutbox outbox = new RecordingOutbox();
-  private final IdempotentReceiver receiver = new InMemoryReceiver();
+  private final IdempotentReceiver receiver = InMemory.receiver();
   private final List<String> effects = new ArrayList<>();
 
   private void receive(String consumer, Message message) {
@@ -99,7 +99,7 @@ class DoublesTest {
 
   @Test
   void anInboxsEffectMayReturnNull() {
-    Inbox inbox = new InMemoryInbox();
+    Inbox inbox = InMemory.inbox();
     Delivery delivery = new Delivery("billing", "m1", "a");
 
     assertThat(inbox.<String>once(delivery, () -> null)).isEmpty();
@@ -109,7 +109,7 @@ class DoublesTest {
   @Test
   void aResultCountsForItsRetentionUnlessItsEffectFailed() {
     AtomicReference<Instant> now = new AtomicReference<>(Instant.EPOCH);
-    Once once = new InMemoryOnce(now::get);
+    Once once = InMemory.once(now::get);
     AtomicInteger runs = new AtomicInteger();
     Once.Effect<Integer, RuntimeException> call =
         () -> once.call("fees", "1", DAY, Integer.class, runs::incrementAndGet);

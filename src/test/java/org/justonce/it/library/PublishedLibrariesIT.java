@@ -91,11 +91,8 @@ class PublishedLibrariesIT {
     }
 
     assertThat(documented)
-        .as("without the test doubles")
-        .filteredOn(name -> !name.matches("InMemory.*|RecordingOutbox|TestMessages"))
-        .hasSizeLessThan(45);
-    assertThat(documented)
         .contains("Idempotent", "IdempotentReceiver", "Outbox")
+        .hasSizeLessThan(45)
         .containsExactlyInAnyOrderElementsOf(
             Pattern.compile("/([A-Z]\\w+)\\.html\" title")
                 .matcher(overview)
