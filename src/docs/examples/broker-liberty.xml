@@ -48,6 +48,6 @@
 
   <jmsConnectionFactory jndiName="jms/justonce">
     <connectionManager maxPoolSize="16" connectionTimeout="5s"/>
-    <properties.wasJms/>
+    <properties.wasJms persistentMapping="AssuredPersistent"/>
   </jmsConnectionFactory>
 </server>

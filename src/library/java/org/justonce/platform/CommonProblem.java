@@ -36,9 +36,9 @@ public enum CommonProblem implements ProblemType {
   FORBIDDEN(
       "forbidden",
       403,
-      "This API key is not allowed to do this",
-      "The API key or token is valid, but lacks the role or the tenant that this operation requires.",
-      "Use a key with the required role, or ask an operator for one."),
+      "The caller is not allowed to do this",
+      "The caller's login, API key or token lacks the role or the tenant that this operation requires.",
+      "Use credentials with the required role, or ask an operator for them."),
   NOT_FOUND(
       "not-found",
       404,

@@ -2,6 +2,7 @@ package org.justonce.messaging.deadletter;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import jakarta.jms.ConnectionFactory;
 import jakarta.jms.DeliveryMode;
 import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.justonce.messaging.ConsumedQueue;
 import org.justonce.messaging.DeadLetter;
@@ -67,6 +69,17 @@ public class DeadLetterQueue {
   @Inject private DeadLetterSender sender;
 
   private final Map<ConsumedQueue, String> exclusions = new ConcurrentHashMap<>();
+  private Supplier<ConnectionFactory> broker = ConnectionFactoryLookup::lookUp;
+  private Supplier<Destinations> names = Destinations::configured;
+
+  /** For the container. */
+  public DeadLetterQueue() {}
+
+  DeadLetterQueue(ConnectionFactory broker, Destinations names, DeadLetterSender sender) {
+    this.broker = () -> broker;
+    this.names = () -> names;
+    this.sender = sender;
+  }
 
   /**
    * Leaves the messages with these numbers out of all later selectors for this destination. The
@@ -115,9 +128,8 @@ public class DeadLetterQueue {
    */
   @Transactional(Transactional.TxType.NOT_SUPPORTED)
   public int count(ConsumedQueue from, int most) throws JMSException {
-    try (BrokerSession jms = BrokerSession.open(ConnectionFactoryLookup.lookUp());
-        QueueBrowser browser =
-            jms.browse(Destinations.configured().deadLetters(from), selector(from))) {
+    try (BrokerSession jms = BrokerSession.open(broker.get());
+        QueueBrowser browser = jms.browse(names.get().deadLetters(from), selector(from))) {
       Enumeration<?> messages = browser.getEnumeration();
       int dead = 0;
       while (dead < most && BrokerSession.hasMore(messages)) {
@@ -141,8 +153,8 @@ public class DeadLetterQueue {
     List<DeadLetter.DeadMessage> front = new ArrayList<>();
     List<DeadLetter.DeadMessage> behind = new ArrayList<>();
     boolean passed = false;
-    try (BrokerSession jms = BrokerSession.open(ConnectionFactoryLookup.lookUp());
-        QueueBrowser browser = jms.browse(Destinations.configured().deadLetters(from), selector)) {
+    try (BrokerSession jms = BrokerSession.open(broker.get());
+        QueueBrowser browser = jms.browse(names.get().deadLetters(from), selector)) {
       Enumeration<?> messages = browser.getEnumeration();
       boolean wantsMore = true;
       while (wantsMore && BrokerSession.hasMore(messages)) {
@@ -187,7 +199,7 @@ public class DeadLetterQueue {
   /** To a browser a broker that is gone looks like the end of the queue. */
   private void requireAnswer(BrokerSession jms, ConsumedQueue from, String selector)
       throws JMSException {
-    try (QueueBrowser another = jms.browse(Destinations.configured().deadLetters(from), selector)) {
+    try (QueueBrowser another = jms.browse(names.get().deadLetters(from), selector)) {
       another.getEnumeration();
     }
   }
@@ -196,7 +208,8 @@ public class DeadLetterQueue {
    * Takes a message from the dead letters and sends it to where it died, both or neither.
    *
    * <p>Transaction: a new one, which holds the broker's session and nothing else. A crash before
-   * its end leaves the message among the dead letters.
+   * its end leaves the message among the dead letters. With a connection factory that joins no
+   * transactions, it may then also have been sent, under the same id.
    *
    * @return whether it was there to be taken
    * @throws ProblemException 503 {@code broker-unavailable}, or 413 if it is oversized; nothing was
@@ -204,14 +217,14 @@ public class DeadLetterQueue {
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   public boolean redrive(ConsumedQueue from, DeadLetterId id) {
-    try (BrokerSession jms = BrokerSession.open(ConnectionFactoryLookup.lookUp());
-        MessageConsumer consumer =
-            jms.consume(Destinations.configured().deadLetters(from), selector(from, id))) {
+    try (BrokerSession jms = BrokerSession.openKeepingMessages(broker.get());
+        MessageConsumer consumer = jms.consume(names.get().deadLetters(from), selector(from, id))) {
       Message message = consumer.receive(TAKE_MS);
       if (message == null) {
         return false;
       }
       sender.send(jms.session(), destination(jms.session(), from, message), message);
+      message.acknowledge(); // JMS ignores this in a transaction.
       return true;
     } catch (ResourceAllocationRuntimeException | ResourceAllocationException e) {
       LOG.warn("The broker has no room for a dead letter that is sent again", e);
@@ -227,9 +240,8 @@ public class DeadLetterQueue {
   /** Takes a message from the dead letters for good; otherwise as {@link #redrive}. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   public boolean discard(ConsumedQueue from, DeadLetterId id) {
-    try (BrokerSession jms = BrokerSession.open(ConnectionFactoryLookup.lookUp());
-        MessageConsumer consumer =
-            jms.consume(Destinations.configured().deadLetters(from), selector(from, id))) {
+    try (BrokerSession jms = BrokerSession.open(broker.get());
+        MessageConsumer consumer = jms.consume(names.get().deadLetters(from), selector(from, id))) {
       return consumer.receive(TAKE_MS) != null;
     } catch (JMSException | JMSRuntimeException e) {
       throw problemOf(e, from);
@@ -255,7 +267,7 @@ public class DeadLetterQueue {
    * if the topic has a dead letter queue of its own, because a redrive would send it to all
    * subscribers.
    */
-  private static String diedAt(ConsumedQueue from) {
+  private String diedAt(ConsumedQueue from) {
     String name = literal(from.queue());
     return switch (from.kind()) {
       case QUEUE ->
@@ -265,7 +277,7 @@ public class DeadLetterQueue {
           ORIGINAL_ADDRESS
               + " = "
               + name
-              + (Destinations.configured().hasOwnDeadLetterQueues()
+              + (names.get().hasOwnDeadLetterQueues()
                   ? " OR " + ORIGINAL_ADDRESS + " IS NULL"
                   : "");
       case QUEUE_PREFIX -> ORIGINAL_ADDRESS + " LIKE " + literal(from.queue() + ".%");
@@ -332,9 +344,9 @@ public class DeadLetterQueue {
         : null;
   }
 
-  private static ProblemException problemOf(Exception cause, ConsumedQueue from) {
+  private ProblemException problemOf(Exception cause, ConsumedQueue from) {
     LOG.warn("The broker failed while reading or sending dead letters", cause);
-    String name = Destinations.configured().deadLetters(from);
+    String name = names.get().deadLetters(from);
     if (BrokerSession.isMissing(name, cause)) {
       return new ProblemException(
           MessagingProblem.DEAD_LETTER_QUEUE_MISSING,

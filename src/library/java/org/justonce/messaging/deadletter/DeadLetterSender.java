@@ -46,6 +46,13 @@ class DeadLetterSender {
   @ConfigProperty(name = "justonce.outbox.duplicate-id-property", defaultValue = "_AMQ_DUPL_ID")
   private String duplicateIdProperty;
 
+  /** For the container. */
+  DeadLetterSender() {}
+
+  DeadLetterSender(ManagedScheduledExecutorService timer) {
+    this.timer = timer;
+  }
+
   /**
    * Sends the message, without an expiry. Transaction: the JMS session's.
    *

@@ -31,10 +31,22 @@ public final class BrokerSession implements AutoCloseable {
 
   /** Takes a pooled connection. Success does not prove that the broker is reachable. */
   public static BrokerSession open(ConnectionFactory broker) throws JMSException {
+    return open(broker, Session.AUTO_ACKNOWLEDGE);
+  }
+
+  /**
+   * Opens a session whose received messages stay at the broker until the thread's transaction
+   * commits. If the factory joins no transactions, they stay until they are acknowledged.
+   */
+  public static BrokerSession openKeepingMessages(ConnectionFactory broker) throws JMSException {
+    return open(broker, Session.CLIENT_ACKNOWLEDGE);
+  }
+
+  private static BrokerSession open(ConnectionFactory broker, int acknowledgeMode)
+      throws JMSException {
     Connection connection = broker.createConnection();
     try {
-      return new BrokerSession(
-          connection, connection.createSession(false, Session.AUTO_ACKNOWLEDGE));
+      return new BrokerSession(connection, connection.createSession(false, acknowledgeMode));
     } catch (JMSException | RuntimeException e) {
       try (connection) {
         throw e;

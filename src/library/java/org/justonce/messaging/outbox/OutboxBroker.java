@@ -16,6 +16,14 @@ public class OutboxBroker {
   private volatile Boolean isConfigured;
   private volatile TransactedSender sender;
 
+  /** For the container. */
+  public OutboxBroker() {}
+
+  OutboxBroker(boolean isConfigured, MessageEntities entities) {
+    this.isConfigured = isConfigured;
+    this.entities = entities;
+  }
+
   /**
    * Whether the application names a connection factory. The first answer stays, because the relay
    * has started or not by it, although another module of an EAR may see other JNDI names.

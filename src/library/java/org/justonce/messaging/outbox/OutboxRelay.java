@@ -122,9 +122,9 @@ public class OutboxRelay {
 
   /** Why this node's relay keeps failing, as when the broker is down; empty while it works. */
   public Optional<String> failure() {
-    return relay != null && relay.hangs()
-        ? Optional.of("The broker lets the relay wait. Its disk or a destination may be full.")
-        : Optional.ofNullable(work.failing().get(WORK));
+    return Optional.ofNullable(relay)
+        .flatMap(Relay::stall)
+        .or(() -> Optional.ofNullable(work.failing().get(WORK)));
   }
 
   /**

@@ -178,12 +178,14 @@ final class Relay {
    * takes what it is sent: one whose disk is full lets its senders wait without end.
    */
   boolean reachesBroker() {
-    return !brokerIsDoubtful && hasTopicIfNeeded && !hangs();
+    return !brokerIsDoubtful && hasTopicIfNeeded && stall().isEmpty();
   }
 
-  /** Whether a send has outlasted its claim. */
-  boolean hangs() {
-    return isSending && System.nanoTime() - sendingEndsAt > 0;
+  /** What operators are told while a send outlasts its claim. */
+  Optional<String> stall() {
+    return isSending && System.nanoTime() - sendingEndsAt > 0
+        ? Optional.of("The broker lets the relay wait. Its disk or a destination may be full.")
+        : Optional.empty();
   }
 
   private void lookForBroker() {

@@ -43,6 +43,8 @@ class TwoHostsCrashIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final int SHIPMENTS_BETWEEN_FAULTS = 40;
 
+  private record Broker(Runnable kill, Runnable start) {}
+
   private final AtomicBoolean isOver = new AtomicBoolean();
   private Bookshop shop;
   private Bookshop warehouse;
@@ -50,14 +52,7 @@ class TwoHostsCrashIT {
   @Test
   void onArtemis(TestBed bed) {
     try (BrokerProcess broker = BrokerProcess.start()) {
-      run(
-          bed,
-          "artemis",
-          broker.port(),
-          () -> {
-            broker.kill();
-            broker.restart();
-          });
+      run(bed, "artemis", broker.port(), new Broker(broker::kill, broker::restart));
     }
   }
 
@@ -78,15 +73,16 @@ class TwoHostsCrashIT {
           bed,
           "remote-engine",
           port,
-          () -> {
-            engine.kill();
-            await().until(() -> Ports.isFree(port));
-            engine.launch();
-          });
+          new Broker(
+              engine::kill,
+              () -> {
+                await().until(() -> Ports.isFree(port));
+                engine.launch();
+              }));
     }
   }
 
-  private void run(TestBed bed, String messaging, int brokerPort, Runnable killBroker) {
+  private void run(TestBed bed, String messaging, int brokerPort, Broker broker) {
     String name = messaging.replace('-', '_');
     try (PostgresProcess postgres = PostgresProcess.start(bed.postgres(), name, Optional.empty());
         Bookshop sender = launch(postgres.createDatabase("shop_" + name), messaging, brokerPort);
@@ -109,10 +105,10 @@ class TwoHostsCrashIT {
           };
       for (Runnable fault :
           List.<Runnable>of(
-              killBroker,
+              () -> killUntilOperatorsSeeWhy(broker),
               this::killShopBeforeItMarks,
               killDatabase,
-              () -> killWarehouseAndThen(killBroker))) {
+              () -> killWarehouseAndThen(broker))) {
         awaitMoreShipments();
         fault.run();
       }
@@ -151,6 +147,20 @@ class TwoHostsCrashIT {
     return books;
   }
 
+  /** The newest message has had no attempt, since the relay claims nothing without a broker. */
+  private void killUntilOperatorsSeeWhy(Broker broker) {
+    broker.kill().run();
+    await()
+        .atMost(PATIENCE)
+        .until(
+            () ->
+                Bookshop.sendAs("olga", shop.read("/outbox-events?state=WAITING&limit=1")).items(),
+            newest ->
+                newest.stream()
+                    .anyMatch(one -> one.getInt("attempts") == 0 && !one.isNull("lastError")));
+    broker.start().run();
+  }
+
   /** Holds the relay between the broker's receipt and its mark, so that it must send again. */
   private void killShopBeforeItMarks() {
     shop.rows()
@@ -170,11 +180,12 @@ class TwoHostsCrashIT {
   /**
    * The broker is killed while it has the only copy of messages that the shop has marked as sent.
    */
-  private void killWarehouseAndThen(Runnable killBroker) {
+  private void killWarehouseAndThen(Broker broker) {
     warehouse.server().kill();
     long goal = count(shop, "outbox") + SHIPMENTS_BETWEEN_FAULTS;
     await().atMost(PATIENCE).until(() -> count(shop, "outbox WHERE sent_at IS NOT NULL") >= goal);
-    killBroker.run();
+    broker.kill().run();
+    broker.start().run();
     warehouse.server().launch();
     warehouse.awaitServing();
   }

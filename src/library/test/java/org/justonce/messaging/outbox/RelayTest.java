@@ -249,8 +249,10 @@ class RelayTest {
               }
             });
     await().until(() -> !hanging.reachesBroker());
+    Optional<String> stall = hanging.stall();
     room.complete(null);
     run.join();
+    assertThat(stall).get().asString().contains("may be full");
     assertThat(hanging.reachesBroker()).isTrue();
   }
 
