@@ -60,7 +60,10 @@ final class PostgresClaims {
   private static Claim execute(PreparedStatement statement) throws SQLException {
     statement.execute();
     statement.getMoreResults();
-    return statement.getUpdateCount() == 1 ? Claim.WON : Claim.LOST;
+    Claim claim = statement.getUpdateCount() == 1 ? Claim.WON : Claim.LOST;
+    // Open Liberty caches no statement with an unread result, so each claim would be planned anew.
+    statement.getMoreResults();
+    return claim;
   }
 
   private String lockTimeout(Connection connection) throws SQLException {
