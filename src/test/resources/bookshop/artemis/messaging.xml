@@ -20,9 +20,10 @@
   <jmsConnectionFactory jndiName="jms/bookshop-transacted">
     <properties.artemis AllowLocalTransactions="true" ConfirmationWindowSize="1048576"/>
   </jmsConnectionFactory>
-  <jmsQueue jndiName="jms/shipments"><properties.artemis Address="bookshop.shipments"/></jmsQueue>
+  <variable name="bookshop.queue" defaultValue="bookshop.shipments"/>
+  <jmsQueue jndiName="jms/shipments"><properties.artemis Address="${bookshop.queue}"/></jmsQueue>
   <jmsActivationSpec id="bookshop/ShipmentListener">
-    <properties.artemis destinationLookup="bookshop.shipments" useJNDI="false" destinationType="jakarta.jms.Queue"
+    <properties.artemis destinationLookup="${bookshop.queue}" useJNDI="false" destinationType="jakarta.jms.Queue"
                         user="${justonce.broker.user}" password="${justonce.broker.password}"
                         maxSession="4" consumerWindowSize="0" setupAttempts="-1" setupInterval="1000"/>
   </jmsActivationSpec>

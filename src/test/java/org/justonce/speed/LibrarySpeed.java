@@ -3,6 +3,9 @@ package org.justonce.speed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -53,6 +56,9 @@ class LibrarySpeed {
 
   private final SpeedSettings settings = SpeedSettings.given();
 
+  /** On a connection that stays open, since a new one for each look would slow the relay. */
+  private PreparedStatement waitingMessage;
+
   private static String sentMessages() {
     return """
         TRUNCATE outbox;
@@ -63,21 +69,27 @@ class LibrarySpeed {
   }
 
   @Test
-  void sendAndOnceBesidePlainJmsAndPlainJdbc() {
+  void sendAndOnceBesidePlainJmsAndPlainJdbc() throws SQLException {
     try (Postgres postgres = Postgres.startForUnitTest();
-        BrokerProcess broker = BrokerProcess.start()) {
+        // Nobody consumes, so the heap must hold all messages, or the broker would page.
+        BrokerProcess broker = BrokerProcess.startDistribution(List.of("-Xmx4g"))) {
       PostgresDatabase database = postgres.create("library_speed");
       ServerSetup setup =
           Bookshop.setup(database, "artemis", LibraryLoop.class)
               .with("justonce.broker.port", String.valueOf(broker.port()))
               .with("justonce.outbox.transacted-factory", "jms/bookshop-transacted")
+              .with("bookshop.queue", "justonce.orders")
               .withJvmOptions(List.of("-Xmx512m"));
       database
           .rows()
           .run(
               "SET ROLE %s; CREATE TABLE own_key (id VARCHAR(36) PRIMARY KEY, result VARCHAR(36))"
                   .formatted(PostgresDatabase.USER));
-      try (Bookshop shop = Bookshop.launch(setup, database)) {
+      try (Bookshop shop = Bookshop.launch(setup, database);
+          Connection connection = database.dataSource().getConnection()) {
+        waitingMessage =
+            connection.prepareStatement(
+                "SELECT id FROM outbox WHERE sent_at IS NULL ORDER BY sent_at, id LIMIT 1");
         measure(shop.awaitServing());
       }
     }
@@ -120,8 +132,7 @@ class LibrarySpeed {
     await()
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofMillis(20))
-        .until(
-            () -> shop.rows().run("SELECT id FROM outbox WHERE sent_at IS NULL LIMIT 1").isEmpty());
+        .until(() -> !waitingMessage.executeQuery().next());
     Slice slice = Slice.of(Duration.ofNanos(System.nanoTime() - begin), latencies);
     assertThat(shop.rows().count("SELECT COUNT(*) FROM entry")).isEqualTo(slice.requests());
     return slice;
