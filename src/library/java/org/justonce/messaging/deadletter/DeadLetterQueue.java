@@ -224,7 +224,7 @@ public class DeadLetterQueue {
         return false;
       }
       sender.send(jms.session(), destination(jms.session(), from, message), message);
-      message.acknowledge(); // JMS ignores this in a transaction.
+      jms.acknowledge(message);
       return true;
     } catch (ResourceAllocationRuntimeException | ResourceAllocationException e) {
       LOG.warn("The broker has no room for a dead letter that is sent again", e);

@@ -77,6 +77,13 @@ public final class BrokerSession implements AutoCloseable {
     return session.createConsumer(session.createQueue(queue), selector);
   }
 
+  /** Does nothing in a transaction, where Artemis' resource adapter would throw. */
+  public void acknowledge(Message message) throws JMSException {
+    if (!session.getTransacted()) {
+      message.acknowledge();
+    }
+  }
+
   /** Writes the trace context into the message's properties. */
   public static void trace(Message message, TraceContext trace) throws JMSException {
     Map<String, String> properties = new HashMap<>();
