@@ -43,7 +43,8 @@ record Operator(String name) {
     }
     if (!CallerTenant.isNamed(caller.getUserPrincipal())) {
       throw new ProblemException(
-          CommonProblem.FORBIDDEN, "The server has not logged the caller in.");
+          CommonProblem.FORBIDDEN,
+          "The server has not logged the caller in. Send credentials with the request, or log in first.");
     }
     if (roles.stream().noneMatch(caller::isUserInRole)) {
       throw new ProblemException(CommonProblem.FORBIDDEN, "The caller lacks the operators' role.");

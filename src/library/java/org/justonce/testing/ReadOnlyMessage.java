@@ -80,7 +80,8 @@ final class ReadOnlyMessage implements InvocationHandler {
       case "equals" -> proxy == arguments[0];
       default ->
           throw new UnsupportedOperationException(
-              "A test message has no " + method.getName() + ".");
+              "A test message has no %s. To give it properties, make it with TestMessages.of."
+                  .formatted(method.getName()));
     };
   }
 
