@@ -116,7 +116,7 @@
       <dependencies>
         <dependency><groupId>org.eclipse.persistence</groupId><artifactId>eclipselink</artifactId><scope>test</scope></dependency>
         <dependency><groupId>org.eclipse.parsson</groupId><artifactId>parsson</artifactId><scope>test</scope></dependency>
-        <dependency><groupId>org.eclipse</groupId><artifactId>yasson</artifactId><scope>test</scope></dependency>
+        <dependency><groupId>org.eclipse.yasson</groupId><artifactId>yasson</artifactId><scope>test</scope></dependency>
         <dependency><groupId>net.bytebuddy</groupId><artifactId>byte-buddy</artifactId><scope>test</scope></dependency>
         <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer-junit</artifactId><scope>test</scope></dependency>
         <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
